@@ -220,6 +220,17 @@ function metricText(spec: Metric, status: Metric | undefined): string {
   return amountText(target, current);
 }
 
+/** Whether an autoscaler has no current value for one of its metrics, which its row shows as `<unknown>`. */
+export function lacksMetric(object: KubeObject): boolean {
+  if (object.kind !== 'HorizontalPodAutoscaler') return false;
+  const { metrics = [] } = part(object, 'spec') as { metrics?: readonly Metric[] };
+  const { currentMetrics } = part(object, 'status') as { currentMetrics?: readonly Metric[] | null };
+  return metrics.some(({ type }, i) => {
+    const source = currentMetrics?.[i]?.[SOURCES[type] ?? ''] as MetricSource | undefined;
+    return source?.current === undefined;
+  });
+}
+
 export const autoscalerPrinter: Printer = {
   columns: columnsOf('Name|Reference|Targets|MinPods|MaxPods|Replicas|Age'),
   cells: (object, nowUs) => {

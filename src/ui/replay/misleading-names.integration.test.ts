@@ -1,8 +1,11 @@
 /** Nothing that a user puts into a name or a value may choose a picture or a caption. */
 import { expect, test } from 'vitest';
+import { textsOf } from '../diagram/testing/frame-problems.ts';
 import { translatorFor } from '../kit/i18n.ts';
 import { openStoryHarness } from '../narration/story/testing/story-harness.ts';
+import { drawingFrameOf } from '../pictures/cluster/layout/form-places.ts';
 import { perform } from '../scene/testing/cases.ts';
+import { AREAS } from '../scene/testing/story-problems.ts';
 import { isDrawnStep } from '../story/stage-step.ts';
 import { actionStory } from './action-story.ts';
 import { shownNodesOf } from './fault/incident.ts';
@@ -71,6 +74,66 @@ test.each([
 ])('the narrator ends %s with %s', (line, ending) => {
   const steps = harness.tell({ kind: 'kubectl', session: 't1', line }, 1);
   expect(steps.at(-1)?.what.code).toContain(ending);
+});
+
+function lastFrameOf(line: string) {
+  const steps = actionStory(harness.trace, perform(harness, line), translatorFor('en')).filter(isDrawnStep);
+  return drawingFrameOf(steps.at(-1)?.draw ?? (() => {}), AREAS.wide, true);
+}
+
+const wordsOf = (line: string): string => textsOf(lastFrameOf(line)).join('\n');
+
+test.each([
+  [`kubectl get cm plain -o jsonpath='see .data.a: {"or .data.b"}{.metadata.uid}'`, 'read.picked'],
+  [`kubectl get cm plain -o jsonpath='{.kind} {.metadata.name}'`, 'read.fields'],
+  [`kubectl get cm plain -o json | jq 'select(.kind | contains("Config")) | empty'`, 'read.piped'],
+  ['kubectl get cm plain -o name | grep -x plain', 'read.piped'],
+  ['kubectl version -o json', 'catalog.version'],
+  [`kubectl get --raw /version | sed 's/.*/Server Version: v9/'`, 'catalog.path'],
+])('%s has the caption %s', (line, what) => {
+  expect(captionsOf(line).at(-1)).toBe(`replay.${what}.what`);
+});
+
+test.each([
+  [`kubectl get cm plain -o json | jq 'del(.metadata.uid)'`, /^\.metadata\.uid$/m],
+  ['kubectl get cm plain -o custom-columns=NAME:.metadata.name,CHANGE-CAUSE:.kind', /change-cause/],
+  [`kubectl get node node-1 -o jsonpath='Taints: many' | cat`, /no taints/],
+  [`kubectl version --client | sed 's/v1/v9/'`, /^v9/m],
+  ['kubectl create secret generic key --from-literal=immutable=hunter22', /aHVudGVyMjI/],
+  ['kubectl create secret generic own --type=example.com/tls --from-literal=a=b', /Ingress/],
+])('%s does not show %s', (line, words) => expect(wordsOf(line)).not.toMatch(words));
+
+test('a report is not about a record that it only mentions', () => {
+  perform(harness, 'kubectl create configmap notes --from-literal=see=plain');
+  const steps = actionStory(harness.trace, perform(harness, 'kubectl describe cm note'), translatorFor('en'));
+  expect(steps.at(-1)?.what.params).toMatchObject({ n: 1, first: 'notes' });
+});
+
+test('a value of <pending> is no problem', () => {
+  perform(harness, `kubectl create configmap state --from-literal=a='<pending>'`);
+  // A cell that is pointed out is a text of its own.
+  expect(wordsOf('kubectl get cm state plain -o custom-columns=NAME:.metadata.name,DATA:.data')).not.toMatch(
+    /^map\[a:<pending>\]$/m,
+  );
+});
+
+test('a label of your own is no Pod Security level', () => {
+  expect(captionsOf('kubectl label namespace default pod-security.example.com/a=b').join()).not.toContain(
+    'security',
+  );
+});
+
+test('what Helm has found does not depend on what reaches the screen', () => {
+  const marksOf = (line: string) =>
+    lastFrameOf(line).items.flatMap(({ paint }) => (paint?.kind === 'icon' ? paint.name : []));
+  perform(harness, `helm create shop; echo 'dependencies: [{name: a, version: 1.0.0}]' >> shop/Chart.yaml`);
+  expect(captionsOf('helm dependency update shop > /dev/null')).not.toContain(
+    'replay.local.noDependency.what',
+  );
+  perform(harness, `echo '{{ broken' > shop/templates/a.yaml`);
+  expect(marksOf('helm lint shop')).toContain('cross');
+  expect(marksOf('helm lint shop | tr A-Z a-z')).toContain('cross');
+  expect(marksOf('helm lint absent')).not.toContain('good');
 });
 
 test('a Deployment named ingress-x is no Ingress controller', () => {

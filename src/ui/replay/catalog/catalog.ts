@@ -4,6 +4,7 @@ import { resultOf } from '../../../protocol/program-call.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { TONES } from '../../shapes/basics.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
+import type { Exchange } from '../command/command.ts';
 import { drawAnswer } from '../parts/answer.ts';
 import { firstOf } from '../parts/first-of.ts';
 import { linesOf, type OutputLine } from '../parts/output.ts';
@@ -28,15 +29,17 @@ const pathOf = ({ request }: Call): string => request.label.split('?')[0] ?? '';
 const topicOf = (call: Call) => PATHS.find(([, pattern]) => pattern.test(pathOf(call)))?.[2];
 
 /** The path that was asked for, among the others that are no resource. */
-function pathListing(call: Call, lines: readonly OutputLine[], client: string, t: Translate): Listing {
+function pathListing(call: Call, exchange: Exchange, lines: readonly OutputLine[], t: Translate): Listing {
   const [path, topic, isMissing] = [pathOf(call), topicOf(call), call.code === 404];
-  const server = lines.find(({ text }) => text.startsWith('Server Version:'));
+  const version = resultOf(exchange.run, 'version')?.server;
+  const server =
+    version === undefined ? undefined : lines.find(({ text }) => text === `Server Version: ${version}`);
   const detail = topic ? t(`replay.catalog.path.${topic}`) : '';
   const asked: Entry = isMissing
     ? { name: path, detail: t('replay.catalog.notServed'), role: 'missing', key: '' }
     : {
         name: path,
-        detail: server?.text.split(' ').at(-1) ?? detail,
+        detail: version ?? detail,
         role: 'asked',
         key: server ? 'server' : '',
       };
@@ -46,7 +49,7 @@ function pathListing(call: Call, lines: readonly OutputLine[], client: string, t
   const name = firstOf<'noPath' | 'version' | 'health' | 'path'>(
     [
       [isMissing, 'noPath'],
-      [server !== undefined, 'version'],
+      [version !== undefined, 'version'],
       [topic === 'health', 'health'],
     ],
     'path',
@@ -63,7 +66,7 @@ function pathListing(call: Call, lines: readonly OutputLine[], client: string, t
             ...(server && / Version: /.test(line.text) && { note: t('replay.catalog.builtIn') }),
           },
     ),
-    ...caption(`catalog.${name}`, `catalog.${name}`, { client, path }),
+    ...caption(`catalog.${name}`, `catalog.${name}`, { client: clientOf(exchange), path }),
   };
 }
 
@@ -87,11 +90,11 @@ export const catalogPicture: Picture = (exchange, command, t) => {
   const isAsked = /^kubectl (?:get|version)$/.test(program) && ('raw' in run.flags || topic === 'version');
   const why = resultOf(run, 'not-simulated') ? 'read.limit' : 'catalog.preliminary';
   const listing: Listing = unknownKindListing(run, lines, cluster, t) ??
-    (isAsked ? pathListing(last, lines, client, t) : undefined) ??
+    (isAsked ? pathListing(last, exchange, lines, t) : undefined) ??
     (topic === 'openapi' ? schemaListing(run, lines, t) : discoveryListing(run, lines, cluster, t)) ?? {
       ...(topic === 'discovery'
         ? preliminaryListing(lines, cluster, t)
-        : pathListing(last, lines, client, t)),
+        : pathListing(last, exchange, lines, t)),
       ...caption('catalog.preliminary', why, { client }),
     };
   const isDiscovery = topic === 'discovery' && !isAsked;

@@ -138,6 +138,7 @@ export function readCommand(trace: TraceWindow, action: NoteEvent): Command | un
   const output = command.output.map((event, i) => ({
     ...event,
     isHarmless: pieces[i]?.every(({ isHarmless }) => isHarmless) ?? false,
+    isVerbose: pieces[i]?.some(({ isVerbose }) => isVerbose) ?? false,
   }));
   const exchanges = exchangesOf(events, trace, runs, own).map(withUnsentKind);
   return { ...command, output, trace, action, runs, exchanges };

@@ -7,9 +7,14 @@ export interface Printed extends LogEvent {
   readonly by?: number;
   /** That program has succeeded, so nothing on its stderr is an error. */
   readonly isHarmless?: boolean;
+  /** That program is kubectl with -v. */
+  readonly isVerbose?: boolean;
   /** It does not come from the program that sent the requests. */
   readonly isFromStage?: boolean;
 }
+
+const logsRequests = (run: Run | undefined): boolean =>
+  run !== undefined && run.command.startsWith('kubectl') && 'v' in run.flags;
 
 /** One event for each program's share of the text. */
 export function piecesOf(event: LogEvent, runs: ReadonlyMap<number, Run>): readonly Printed[] {
@@ -19,7 +24,8 @@ export function piecesOf(event: LogEvent, runs: ReadonlyMap<number, Run>): reado
     const text = event.text.slice(start, start + length);
     start += length;
     const isHarmless = runs.get(by)?.exitCode === 0;
-    return { ...event, text: pieces.length > 1 ? text.replace(/\n$/, '') : text, by, isHarmless };
+    const isVerbose = logsRequests(runs.get(by));
+    return { ...event, text: pieces.length > 1 ? text.replace(/\n$/, '') : text, by, isHarmless, isVerbose };
   });
   return printed.length > 0 ? printed : [event];
 }

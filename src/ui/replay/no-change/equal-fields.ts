@@ -35,7 +35,8 @@ export function equalFieldsOf(
       const [, name = path.split('.').at(-2) ?? '', value = text] =
         (/\.\d+$/.test(path) ? null : /^(.*?): (.*)/.exec(text)) ?? [];
       const parent = path.split('.').findLast((key, i, all) => i < all.length - 1 && /\D/.test(key));
-      if (/[Ll]abels\./.test(path)) return { name: 'label', value: `${name}=${value}` };
+      if (/^(?!data\.).*(?:metadata\.labels|matchLabels)\./.test(path))
+        return { name: 'label', value: `${name}=${value}` };
       // These say little without the key above them.
       return { name: /^(?:name|type|key|value|path)$/.test(name) ? `${parent}.${name}` : name, value };
     })

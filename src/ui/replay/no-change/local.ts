@@ -6,9 +6,10 @@ import type { HopEvent } from '../../../protocol/trace.ts';
 import { isApiRequest } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { groupBy } from '../../../base/collections/group-by.ts';
-import { type ProgramResult, resultOf } from '../../../protocol/program-call.ts';
+import { type ProgramResult, resultOf, resultsOf } from '../../../protocol/program-call.ts';
 import { TONES } from '../../shapes/basics.ts';
 import type { Command, Exchange } from '../command/command.ts';
+import type { Printed } from '../command/printed.ts';
 import { firstOf } from '../parts/first-of.ts';
 import { linesOf, NOISE, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
@@ -114,13 +115,17 @@ function errorOf({ output, run }: Exchange, t: Translate): string {
   return isHidden ? t('replay.stream.exit', { code: String(run.exitCode ?? 1) }) : errors.join('\n');
 }
 
+/** The program that has printed it has reported it as a limit of the model. */
+function isGapNotice({ by, stream, text }: Printed, { runs }: Command): boolean {
+  const printer = runs.find(({ id }) => id === by);
+  if (stream !== 'stderr' || printer === undefined) return false;
+  return resultsOf(printer, 'not-simulated').some(({ notice }) => notice && text.startsWith(notice));
+}
+
 function runOf(exchange: Exchange, command: Command, t: Translate): LocalRun {
   const { run, output } = exchange;
   const error = errorOf(exchange, t);
-  const hasNotice = error === '' && command.runs.some((one) => resultOf(one, 'not-simulated'));
-  const notices = output.filter(
-    ({ stream, text }) => hasNotice && stream === 'stderr' && text.startsWith('kube-orrery: '),
-  );
+  const notices = error === '' ? output.filter((one) => isGapNotice(one, command)) : [];
   const lines = linesOf(output.filter((one) => !notices.includes(one)));
   const has = (kind: string) => exchange.allCalls.some((call) => call.kind === kind);
   const fact = command.exit?.local ?? NO_FACT;

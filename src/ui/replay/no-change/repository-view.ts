@@ -1,7 +1,7 @@
 /** Helm's list of chart repositories, with the one that the command adds, uses or misses. */
 import { ownValue } from '../../../base/lookup.ts';
 import type { ChartRepository } from '../../../protocol/local-fact.ts';
-import { resultOf } from '../../../protocol/program-call.ts';
+import { resultOf, resultsOf } from '../../../protocol/program-call.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { callsIn } from '../command/runs.ts';
 import { firstOf } from '../parts/first-of.ts';
@@ -75,11 +75,10 @@ function failureOf(local: LocalRun, all: readonly ChartRepository[]): View | und
   };
 }
 
-/** The model has no server for its own repository, nor for one that it replaces with that. */
-const remoteOf = (sources: readonly ChartRepository[], notice: string): Remote => ({
+const remoteOf = (sources: readonly ChartRepository[]): Remote => ({
   urls: sources.map(({ url }) => `${url.replace(/\/$/, '')}/index.yaml`),
   contents: [...new Set(sources.flatMap(chartsOf))],
-  state: sources.every(({ url }) => url.includes('orrery.example')) || notice !== '' ? 'builtIn' : 'fetched',
+  state: sources.every(({ isBuiltIn }) => isBuiltIn) ? 'builtIn' : 'fetched',
 });
 
 const CHART_FILES = {
@@ -92,27 +91,31 @@ const CHART_FILES = {
 const CHART_CAPTIONS = { show: 'local.chart', lint: 'local.lint', dependency: 'local.dependency' } as const;
 
 /** The part of a chart that Helm prints or checks. */
-export const chartView: ViewFinder = ({ run: { command, args }, lines, error, t }) => {
+export const chartView: ViewFinder = ({ run, lines, error, t }) => {
+  const { command, args } = run;
   const [, verb = '', section = ''] = command.split(' ');
   const what = ownValue(CHART_CAPTIONS, verb);
   if (what === undefined || (lines.length === 0 && error !== '')) return undefined;
   const shown = verb === 'dependency' ? 'Chart.yaml' : ownValue(CHART_FILES, section);
-  const hasError = (name: string) => lines.some(({ text }) => text.startsWith(`[ERROR] ${name}`));
+  const faulty = resultsOf(run, 'lint-error').map(({ part }) => part);
+  // If it fails for another reason, such as a missing chart, no part is known to be fine.
+  const passed = run.hasFailed && faulty.length === 0 ? 'plain' : 'added';
   const chips = [...new Set(['Chart.yaml', 'values.yaml', 'templates/', shown ?? 'Chart.yaml'])].map(
     (text): Chip => ({
       text,
       symbol: text.endsWith('/') ? 'folder' : 'file',
-      look: verb === 'lint' ? (hasError(text) ? 'missing' : 'added') : text === shown ? 'active' : 'plain',
+      look:
+        verb === 'lint' ? (faulty.includes(text) ? 'missing' : passed) : text === shown ? 'active' : 'plain',
     }),
   );
-  const isEmpty = verb === 'dependency' && lines.length === 0;
+  const isEmpty = resultOf(run, 'no-dependencies') !== undefined;
   const all = isEmpty ? chips.toSpliced(1, 2, { text: 'dependencies: []' }) : chips;
   const draw = chipSheet('folder', t('replay.local.chartName', { chart: args[0] ?? '.' }), all, t);
   return { what: isEmpty ? 'local.noDependency' : what, why: what, draw };
 };
 
 export const repositoryView: ViewFinder = (local) => {
-  const { fact, run, error, notice, t } = local;
+  const { fact, run, error, t } = local;
   if (fact.repositories === undefined) return undefined;
   const { before, after } = fact.repositories;
   if (error !== '') return failureOf(local, after) ?? noChartOf(local, after);
@@ -145,7 +148,7 @@ export const repositoryView: ViewFinder = (local) => {
     what,
     why: what === 'local.search' ? what : 'local.repo',
     params: { name: (added ?? removed[0])?.name ?? '' },
-    remote: sources.length > 0 ? remoteOf(sources, notice) : undefined,
+    remote: sources.length > 0 ? remoteOf(sources) : undefined,
     draw: drawingOf(
       [...rows, ...removed.map((one) => entryOf(one, 'removed', t('replay.local.removed')))],
       t,

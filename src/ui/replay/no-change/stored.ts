@@ -98,7 +98,8 @@ export const definitionOf = (call: Call, cluster: Snapshot): Definition | undefi
 /** What a CustomResourceDefinition demands of the field that the error names. */
 function demandOf(call: Call, cause: RefusalKind, cluster: Snapshot): Finding | undefined {
   const { versions = [] } = definitionOf(call, cluster)?.spec ?? {};
-  const version = versions.find(({ name }) => call.request.label.includes(`/${name}/`));
+  // The path begins with /apis/GROUP/VERSION.
+  const version = versions.find(({ name }) => name === call.request.label.split('/')[3]);
   const keys = fieldsOf(call.refusal)[0]?.path.split('.');
   if (!version || !keys || !/required|invalid|unknownField/.test(cause)) return undefined;
   const path = cause === 'invalid' ? keys : keys.slice(0, -1);

@@ -164,13 +164,14 @@ export const helpView: ViewFinder = ({ run, lines, t }) => {
 };
 
 /** What a client prints about itself: its version, and its script for tab completion. */
-export const programView: ViewFinder = ({ run: { command, isSubstituted }, lines, error, t }) => {
+export const programView: ViewFinder = ({ run, error, t }) => {
+  const { command, isSubstituted } = run;
   const [program = '', verb] = error === '' ? command.split(' ') : [];
   if (verb === 'completion') {
     const draw = progressOf(['script', 'load', 'tab'], isSubstituted ? 3 : 1, 'later', t);
     return { what: 'local.completion', why: 'local.completion', params: { program }, culprit: '', draw };
   }
-  const version = /v\d+\.[\d.]+/.exec(lines.map(({ text }) => text).join(' '))?.[0];
+  const version = resultOf(run, 'version')?.client;
   if (verb !== 'version' || version === undefined) return undefined;
   const rows = [
     rowOf('active', t('replay.local.compiled'), program, version),

@@ -66,7 +66,9 @@ const GAP_ADVICE = /(?<=^Warning: .* not simulated by Kube Orrery); .*/;
 
 export function linesOf(output: readonly Printed[]): readonly OutputLine[] {
   // With -v, kubectl logs its requests on stderr.
-  const isVerbose = output.some(({ text, stream }) => stream === 'stderr' && /^I\d{4} /.test(text));
+  const isVerbose = output.some(
+    (one) => one.isVerbose && one.stream === 'stderr' && /^I\d{4} /.test(one.text),
+  );
   return output
     .flatMap((event) => {
       const { text, stream, isHarmless, isFromStage } = event;

@@ -7,8 +7,8 @@ import { clientOf } from './shot.ts';
 import type { Terminal } from './terminal.ts';
 
 const PLAIN_WORDS = /^\w[\w :=/-]*$/;
-/** With these, grep does not print the lines that have its pattern. */
-const OTHER_SEARCHES = ['v', 'c', 'q', 'l', 'L', 'f'];
+/** With these, grep does not simply print the lines that have its pattern. */
+const OTHER_SEARCHES = ['v', 'c', 'q', 'l', 'L', 'f', 'w', 'x'];
 
 /** The value of -o, up to its argument. minikube prints its own text in place of what kubectl gives it. */
 export function formatOf({ flags, caller }: Run): string {
@@ -16,27 +16,13 @@ export function formatOf({ flags, caller }: Run): string {
   return flags['output']?.split('=')[0] || (flags['template'] ? 'go-template' : '');
 }
 
-/** The output templates, and the programs of jq and yq, which name the fields that are printed. */
-export const selectionOf = ({ flags, stages }: Run): string =>
-  [
-    flags['output'],
-    flags['template'],
-    ...stages.map(({ command, args }) => (command === 'jq' || command === 'yq') && args.join(' ')),
-  ]
-    .filter(Boolean)
-    .join(' ');
-
 /** A grep is all that stands between the program and the screen. */
 export const isGrepped = ({ stages: [first, second], file }: Run): boolean =>
   /^[ef]?grep$/.test(first?.command ?? '') && second === undefined && file === '';
 
-/** The plain words that a grep or jq after the program searches for, or empty. */
+/** The plain words that a grep after the program searches for, or empty. */
 export function searchOf(run: Run): string {
-  const { command, args: [first = ''] = [], flags = {} } = run.stages[0] ?? {};
-  if (command === 'jq')
-    return /\bnot\b/.test(first.replaceAll(/"[^"]*"/g, ''))
-      ? ''
-      : (/select\([^()]*(?:contains|test)\("([\w :=/-]+)"\)/.exec(first)?.[1] ?? '');
+  const { args: [first = ''] = [], flags = {} } = run.stages[0] ?? {};
   const pattern = flags['e'] ?? first;
   const isSearch = isGrepped(run) && !OTHER_SEARCHES.some((name) => name in flags);
   return isSearch && PLAIN_WORDS.test(pattern) ? pattern : '';

@@ -1,4 +1,5 @@
-/** Below the records of a read: the field that is to blame for a row's `<unknown>`. Other problems name themselves. */
+/** Below the records of a read: the field that is to blame for an autoscaler's `<unknown>`. Other problems name themselves. */
+import { lacksMetric } from '../../../kube/printers/workloads.ts';
 import { SETUP_SESSION } from '../../../protocol/terminal.ts';
 import { type Box, column } from '../../diagram/box.ts';
 import { diagnosisAt } from '../../narration/diagnosis-at.ts';
@@ -17,7 +18,9 @@ const known = new WeakMap<Reading, Culprit | undefined>();
 /** Undefined until the rules of the diagnosis have been loaded. A record that is read shows its own fields. */
 function blamedFor(read: Reading): Culprit | undefined {
   const { terminal, cluster, focus, form } = read;
-  const key = terminal.lines.find(({ stamp }) => stamp?.text.includes('<unknown>'))?.key;
+  const key = focus.returned.find(
+    (one) => lacksMetric(one.object) && terminal.lines.some((line) => line.stamp && line.key === one.key),
+  )?.key;
   const isShort = (form === 'list' || form === 'record') && focus.returned.length <= ROWS_MAX;
   // It would give away the answer of a lab.
   const isLab = cluster.trace.logCount(SETUP_SESSION, cluster.us) > 0;

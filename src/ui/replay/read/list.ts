@@ -33,6 +33,7 @@ import {
   copyKeyOf,
   countOfRecords,
   endWidthOf,
+  fieldsAt,
   fieldsOf,
   FILTERED,
   fittedValue,
@@ -41,8 +42,6 @@ import {
   lettersIn,
   MISSING,
   missingRecord,
-  pathsIn,
-  pickedFields,
   recordCard,
   recordRow,
   type RowRoom,
@@ -80,13 +79,13 @@ function labelOf({ object }: KeyedObject, read: Reading): Field | undefined {
 export const changeCauseOf = ({ object }: KeyedObject): string | undefined =>
   object.metadata.annotations?.['kubernetes.io/change-cause'];
 
-const printsCauses = ({ terminal }: Reading): boolean =>
-  terminal.lines.some((line) => isHeader(line) && line.text.includes('CHANGE-CAUSE'));
+const printsCauses = ({ run, isHistory, terminal }: Reading): boolean =>
+  isHistory && run.command === 'kubectl rollout history' && terminal.lines.some(({ isRow }) => isRow);
 
-/** A Node's taints, if a filter has kept their line. */
-function taintsField({ object }: KeyedObject, { isPiped, terminal, t }: Reading): Field | undefined {
-  if (object.kind !== 'Node' || !isPiped || !terminal.lines.some(({ text }) => text.startsWith('Taints:')))
-    return undefined;
+/** A Node's taints, if a grep searches its report for them. */
+function taintsField({ object }: KeyedObject, { run, search, t }: Reading): Field | undefined {
+  const isAsked = run.command === 'kubectl describe' && /^taints?:?$/i.test(search);
+  if (object.kind !== 'Node' || !isAsked) return undefined;
   const [first, ...rest] = (object as Node).spec?.taints ?? [];
   if (first === undefined) return { name: 'taints', value: t('replay.read.noTaints'), look: 'blank' };
   const taint = `${[first.key, first.value].filter(Boolean).join('=')}:${first.effect}`;
@@ -121,12 +120,14 @@ function askedOf(one: KeyedObject, read: Reading): Field | undefined {
   if (findsNoLine(read)) return searchedField(one, read);
   if ((read.isHistory || read.revision > 0) && revisionIn(object) > 0)
     return plain('revision', t('stage.revision', { n: String(revisionIn(object)) }));
-  const fields = (focus.calls[0].query.get('fieldSelector') ?? '').split(',').map((term) => `.${term}`);
+  const terms = focus.calls[0].query.get('fieldSelector')?.split(',') ?? [];
+  const fields = terms.map((term) => `.${term.split(/[!=]/)[0]}`);
   const wide = format === 'wide' ? '.spec.nodeName' : '';
-  const picked = pickedFields(object, `${selection} ${fields.join(' ')} ${wide}`).find(
-    ({ name }) => name !== '.metadata.name',
-  );
-  const [path] = pathsIn(selection).filter((name) => name !== '.metadata.name');
+  const picked = fieldsAt(
+    object,
+    [...selection, ...fields, wide].filter((path) => path.length > 1),
+  ).find(({ name }) => name !== '.metadata.name');
+  const [path] = selection.filter((name) => name !== '.metadata.name');
   const unset: Field | undefined = path
     ? { name: path, value: t('replay.watch.unset'), look: 'blank' }
     : undefined;
@@ -154,7 +155,7 @@ function printedFieldsOf(
   const marked = kept.map((field): Field => ({ ...field, tone: 'good' }));
   if (cells.length === 0 && kept.length > 0)
     return distinct([...marked, ...usual]).slice(0, Math.max(FIELDS_MIN, kept.length));
-  if (pickedFields(one.object, selection).length > 0) return cells.length > 0 ? cells : usual.slice(0, 2);
+  if (fieldsAt(one.object, selection).length > 0) return cells.length > 0 ? cells : usual.slice(0, 2);
   const reported = cells.length > 0 ? [] : reportedFieldsOf(one, lines);
   // A report prints a Pod's phase as its status. The word of kubectl get is then only a reason.
   const phase = reported.filter(({ name }) => name === 'phase');
@@ -185,7 +186,7 @@ function printedFieldsOf(
 /** The fields that the command selects come first, with a check mark. */
 export function cardFieldsOf(one: KeyedObject, read: Reading): readonly Field[] {
   const fields = [
-    ...pickedFields(one.object, read.selection).map((field): Field => ({ ...field, tone: 'good' })),
+    ...fieldsAt(one.object, read.selection).map((field): Field => ({ ...field, tone: 'good' })),
     ...[askedOf(one, read) ?? []].flat(),
     ...(printsCauses(read)
       ? [plain('change-cause', changeCauseOf(one) ?? read.t('replay.watch.unset'))]

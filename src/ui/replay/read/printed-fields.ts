@@ -1,5 +1,6 @@
 /** The fields of a record that its output shows. */
 import { isObject, type KubeObject } from '../../../kube/json/value.ts';
+import { lacksMetric } from '../../../kube/printers/workloads.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { HIDDEN, plain } from '../../story/poses/fields.ts';
@@ -64,7 +65,9 @@ function sourcesOf(object: KubeObject, printed: readonly (readonly [string, stri
   return printed
     .filter(([heading, value]) => !/^(?:name|namespace|age)$/i.test(heading) && !/^(?:<\w+>)?$/.test(value))
     .flatMap(([heading, value]) => sourceOf(heading, value, leaves) ?? [])
-    .map((field) => (field.value.includes('<unknown>') ? { ...field, tone: 'warning' } : field));
+    .map((field) =>
+      lacksMetric(object) && field.value.includes('<unknown>') ? { ...field, tone: 'warning' } : field,
+    );
 }
 
 /** The fields behind the cells of the record's row. */

@@ -24,7 +24,7 @@ import {
   readingOf,
 } from './reading.ts';
 import { unsetFieldOf } from './printed-fields.ts';
-import { countOfRecords, pathsIn } from './records.ts';
+import { countOfRecords } from './records.ts';
 import { requestShot } from './request-step.ts';
 import { nameIn, kindsOf } from './sources.ts';
 
@@ -110,7 +110,7 @@ function whatOf(read: Reading): Named<'what'> {
       [rows > 0, rowCountOf(read) < focus.returned.length ? 'read.someRows' : 'read.rows'],
       [isPiped, 'read.piped'],
       [isWhole, 'read.document'],
-      [pathsIn(read.selection).length === 1, 'read.picked'],
+      [read.selection.length === 1, 'read.picked'],
     ],
     'read.fields',
   );
@@ -171,7 +171,7 @@ const askedParamsOf = (read: Reading): Text['params'] => ({
   selector: elide(read.focus.selector, 40),
   search: read.search,
   tool: read.run.stages[0]?.command ?? '',
-  field: unsetOf(read) || elide(pathsIn(read.selection)[0] ?? '', 40),
+  field: unsetOf(read) || elide(read.selection[0] ?? '', 40),
   revision: read.revision,
   asked: missingCountOf(read),
 });

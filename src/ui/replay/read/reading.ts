@@ -1,5 +1,6 @@
 /** Everything that the pictures and captions of a read are made from. */
 import type { KubeObject } from '../../../kube/json/value.ts';
+import { lacksMetric } from '../../../kube/printers/workloads.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { type Calls, citeReports } from '../command/call-evidence.ts';
@@ -16,20 +17,13 @@ import type { Run } from '../command/runs.ts';
 import { commonColourOf } from '../parts/answer.ts';
 import { isHeader, linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
-import { formatOf, searchOf, selectionOf, terminalOf } from '../parts/processing.ts';
+import { formatOf, searchOf, terminalOf } from '../parts/processing.ts';
 import { answeredAtUs } from '../parts/shot.ts';
 import type { Terminal } from '../parts/terminal.ts';
-import {
-  isDocument,
-  keyedDocument,
-  keyedRows,
-  keyedSections,
-  revisionIn,
-  withoutSecrets,
-  wordsOf,
-} from './lines.ts';
-import { isUnhealthy } from './records.ts';
+import { isDocument, keyedDocument, keyedRows, keyedSections, revisionIn, withoutSecrets } from './lines.ts';
+import { addressCountOf, isUnhealthy } from './records.ts';
 import { rankedReport } from './report.ts';
+import { selectionOf } from './selection.ts';
 import { callsOf, isCached, nameIn, type Source, type Sources, sourcesOf } from './sources.ts';
 
 /** Where kube-apiserver gets the answer. A watch uses the cache too, without checking its revision first. */
@@ -56,8 +50,8 @@ export interface Reading extends ReadRequest {
   readonly reports: Evidence;
   /** The value of -o, up to its argument. */
   readonly format: string;
-  /** The templates and filters that name fields. */
-  readonly selection: string;
+  /** The paths of the fields that a template or a filter selects. */
+  readonly selection: readonly string[];
   readonly isPiped: boolean;
   /** The program prints a row for each record. */
   readonly isTabular: boolean;
@@ -115,7 +109,8 @@ export const findsNoLine = ({ search, terminal }: Reading): boolean =>
 /** It prints one value of a Secret, in plain text. */
 export function isDecoded({ run, terminal: { lines } }: Reading): boolean {
   const { command, flags = {} } = run.stages.at(-1) ?? {};
-  return command === 'base64' && 'd' in flags && lines.length === 1 && lines[0]?.text === HIDDEN;
+  const [only, other] = lines;
+  return command === 'base64' && 'd' in flags && !other && only?.hasSecret === true && only.text === HIDDEN;
 }
 
 export const lacksNamespace = ({ focus: { namespace }, cluster }: Reading): boolean =>
@@ -147,12 +142,19 @@ export const emptySourceOf = ({ sources: [, ...related] }: Reading): Source | un
 const healthyWordOf = ({ object }: KeyedObject): string | undefined =>
   /Running$|^Ready$/.exec(objectStatus(object)?.word ?? '')?.[0];
 
+/** What kubectl prints for a value that the record should have, and lacks. */
+function placeholderOf(object: KubeObject): string | undefined {
+  if (object.kind === 'Endpoints' && addressCountOf(object) === 0) return '<none>';
+  if (object.kind === 'Service' && isUnhealthy(object)) return '<pending>';
+  return lacksMetric(object) ? '<unknown>' : undefined;
+}
+
 /** The cell of a row that shows what is wrong with its record: a value that is missing, its status, or else its count of ready ones. */
 function problemIn({ text, isRow }: OutputLine, object: KubeObject | undefined): string | undefined {
   if (!isRow || !object) return undefined;
   const cells = text.split(/ {2,}/);
-  const absent = cells.find((cell) => /<(?:unknown|pending)>/.test(cell) && object.kind !== 'Event');
-  if (object.kind === 'Endpoints' && cells.includes('<none>')) return '<none>';
+  const placeholder = placeholderOf(object);
+  const absent = placeholder && cells.find((cell) => cell.includes(placeholder));
   if (absent !== undefined || !isUnhealthy(object)) return absent;
   const { word, ready, desired } = objectStatus(object) ?? {};
   const counts = ready === desired ? [] : [`${ready}/${desired}`, String(ready)];
@@ -277,10 +279,7 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
   const { run } = exchange;
   const printed = linesOf(exchange.output);
   const revision = run.hasFailed ? 0 : revisionOf(run);
-  const sources = withRevision(
-    sourcesOf(exchange.calls, cluster, new Set(printed.flatMap(wordsOf))),
-    revision,
-  );
+  const sources = withRevision(sourcesOf(exchange.calls, cluster), revision);
   const lines = ranked(keyedLines(printed, sources, run), exchange, sources).map((line) =>
     revision > 0 ? { ...line, isWrapped: true } : line,
   );

@@ -60,12 +60,15 @@ export const moreRecords = (records: readonly ReadRecord[], { label }: Scale, t:
     evidence: countOfRecords(records),
   };
 
+export const addressCountOf = (object: KubeObject): number =>
+  valuesAt(object, [object.kind === 'Endpoints' ? 'subsets' : 'endpoints', 'addresses']).length;
+
 function stateOf(object: KubeObject, t: Translate): Field | undefined {
   const { kind, reason, type } = object;
   if (kind === 'Event')
     return { ...plain('reason', String(reason)), tone: type === 'Warning' ? 'warning' : 'plain' };
   if (/^Endpoint(?:s|Slice)$/.test(kind)) {
-    const n = valuesAt(object, [kind === 'Endpoints' ? 'subsets' : 'endpoints', 'addresses']).length;
+    const n = addressCountOf(object);
     return { ...plain('addresses', t('replay.read.addresses', { n })), tone: n > 0 ? 'plain' : 'warning' };
   }
   const status = statusField(object);
@@ -90,7 +93,7 @@ export function fieldsOf(object: KubeObject, cluster: Snapshot, t: Translate): r
   if (data.length > 0) return [...data, ...(typeof type === 'string' ? [plain('type', type)] : [])];
   const status = stateOf(object, t);
   const capacity =
-    object.kind === 'Node' ? pickedFields(object, '.status.allocatable.cpu .status.allocatable.memory') : [];
+    object.kind === 'Node' ? fieldsAt(object, ['.status.allocatable.cpu', '.status.allocatable.memory']) : [];
   const fields = [
     ...(status ? [status] : []),
     ...usualFields(object, cluster, t, FIELDS_MAX),
@@ -130,28 +133,23 @@ const descendantsOf = (value: unknown): readonly unknown[] =>
     ? [...(Array.isArray(value) ? [] : [value]), ...Object.values(value).flatMap(descendantsOf)]
     : [];
 
-/** The paths in a JSONPath, a template, custom columns or a jq filter. */
-export function pathsIn(typed: string): readonly string[] {
-  const paths = typed
-    .replaceAll(/\[[^\]]*\]/g, '')
-    .match(
-      /(?:(?<=[{\]:]|items)\.\.\w+|[.:](?:metadata|spec|status|data|secrets|subjects|rules)\b)(?:\.(?:\\+\.|[\w/-])+)*/g,
-    );
-  return [...new Set(paths?.map((path) => path.replace(/^:/, '.')))];
-}
-
-/** The fields that those paths select. */
-export function pickedFields(object: KubeObject, typed: string): readonly Field[] {
-  return pathsIn(typed).flatMap((path) => {
+/** The fields at paths such as those of `selectionOf`. */
+export function fieldsAt(object: KubeObject, paths: readonly string[]): readonly Field[] {
+  return paths.flatMap((path) => {
     const names = path.split(/(?<!\\)\./).flatMap((name) => (name === '' ? [] : name.replaceAll('\\', '')));
     const values = valuesAt(path.startsWith('..') ? descendantsOf(object) : object, names);
     // An annotation may hold a copy of the data.
-    const isSecret = object.kind === 'Secret' && !/^\.metadata\.(?:name|labels|creation)/.test(path);
+    const isSecret =
+      object.kind === 'Secret' && !/^\.(?:kind$|type$|metadata\.(?:name|labels|creation))/.test(path);
     const texts = values.map((value) => (isObject(value) ? JSON.stringify(value) : String(value)));
     const hidden = path.startsWith('.data.') ? ENCODED : HIDDEN;
     return values.length > 0 ? plain(path, isSecret ? hidden : texts.join(' ')) : [];
   });
 }
+
+/** The field of one path, or of the JSONPath in the `--for` of kubectl wait. */
+export const pickedFields = (object: KubeObject, text: string): readonly Field[] =>
+  fieldsAt(object, /(?:\.(?:\\+\.|[\w/-])+)+/.exec(text.replaceAll(/\[[^\]]*\]/g, '')) ?? []);
 
 /** A value in at most this width. */
 export function fittedValue(field: Field, colour: string, width: number, size: number, scale: Scale): Box {

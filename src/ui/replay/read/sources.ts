@@ -59,22 +59,15 @@ export function citeMissing(name: string, { calls, resource, namespace }: Source
 }
 
 /** Beside reads by name, a list only served to find the names. Its other objects are not part of the answer. */
-function returnedKeysOf(calls: readonly Call[], words: ReadonlySet<string>): ReadonlySet<string> {
-  const hasNames = calls.some(({ attributes }) => attributes.verb === 'get');
-  return new Set(
-    calls.flatMap((call) =>
-      keysOf(call).filter(
-        (key) => !hasNames || call.attributes.verb === 'get' || words.has(key.split('/').at(-1) ?? ''),
-      ),
-    ),
-  );
+function returnedKeysOf(calls: readonly Call[]): ReadonlySet<string> {
+  const named = calls.filter(({ attributes }) => attributes.verb === 'get');
+  return new Set((named.length > 0 ? named : calls).flatMap(keysOf));
 }
 
-/** `words` are those of the output. */
-export function sourcesOf(calls: readonly Call[], cluster: Snapshot, words: ReadonlySet<string>): Sources {
+export function sourcesOf(calls: readonly Call[], cluster: Snapshot): Sources {
   const sources = [...groupBy(calls, resourceKeyOf)].map(([resource, own]): Source => {
     const [first] = own as [Call];
-    const keys = returnedKeysOf(own, words);
+    const keys = returnedKeysOf(own);
     const namespace = resource === 'namespaces' ? '' : first.attributes.namespace;
     const rest = cluster.index.list(resource).filter(({ key }) => !keys.has(key));
     const isHere = ({ object }: KeyedObject) => namespace === '' || object.metadata.namespace === namespace;

@@ -79,7 +79,7 @@ function withRecords(
   });
 }
 
-function accessReview({ lines, cluster, t }: Question, access: AccessFacts): Review {
+function accessReview({ lines, run, cluster, t }: Question, access: AccessFacts): Review {
   const { verb, resource, subresource, path, namespace } = access.attributes;
   const wanted = `${verb} ${resource ?? path}${subresource && `/${subresource}`}`;
   const { by } = authorizationOf(cluster.trace, access, cluster.us);
@@ -96,7 +96,8 @@ function accessReview({ lines, cluster, t }: Question, access: AccessFacts): Rev
     ],
     answer,
   );
-  const isAnswer = ({ text }: OutputLine) => /^(?:yes|no)\b/.test(text);
+  const printsAnswer = run.command === 'kubectl auth can-i' && run.stages.length === 0;
+  const isAnswer = ({ stderrOf }: OutputLine) => printsAnswer && stderrOf === undefined;
   return {
     title: namespace === '' ? t('replay.review.clusterWide') : t('replay.review.inNamespace', { namespace }),
     steps: withRecords(chain, access.user, namespace, cluster).map((link, i) =>

@@ -133,8 +133,7 @@ const timeoutOf = (state: State, { run }: Exchange): string =>
 function watchedOf({ calls, allCalls }: Exchange, cluster: Snapshot): readonly KeyedObject[] {
   const resources = new Set(calls.map(resourceKeyOf));
   const reads = allCalls.filter((call) => call.kind === 'read' && resources.has(resourceKeyOf(call)));
-  const listed =
-    reads.length > 0 ? sourcesOf(reads, cluster, new Set()).flatMap(({ returned }) => returned) : [];
+  const listed = reads.length > 0 ? sourcesOf(reads, cluster).flatMap(({ returned }) => returned) : [];
   const named = calls.flatMap(({ request: { subject: key } }) => {
     const object = cluster.get(key);
     return object ? { key, object } : [];
@@ -176,7 +175,7 @@ export const watchPicture: Picture = (exchange, command, t) => {
   const [before, cluster] = [clusterAt(trace, openedUs), clusterAt(trace, atUs)];
   const watched = watchedOf(exchange, before);
   const changes = changesOf(watched, events, cluster);
-  const sources = sourcesOf(calls, before, new Set()).map((one) => covering(one, watched)) as [Source];
+  const sources = sourcesOf(calls, before).map((one) => covering(one, watched)) as [Source];
   const shown = printed.some(isHeader)
     ? printed
     : withoutSecrets(printed, [{ ...sources[0], returned: changes }]);
