@@ -273,6 +273,10 @@ export interface FilterVerdict {
   readonly lacks?: readonly ResourceShortfall[];
   /** The first taint that is not tolerated (`gpu=yes:NoSchedule`), when TaintToleration refused. */
   readonly taint?: string;
+  /** A user's plugin has returned false, and no reason of its own. */
+  readonly isUnexplained?: true;
+  /** The message of the error in a user's plugin. */
+  readonly error?: string;
 }
 
 export interface PluginScore {
@@ -324,6 +328,8 @@ export interface Decision {
   readonly tied: readonly string[];
   /** Kubernetes' own sentence when no node fits: `0/3 nodes are available: …`. */
   readonly message: string;
+  /** The same without what the PostFilter plugins add. Empty after a plugin's error. */
+  readonly fitError: string;
   /** Null while a node fits, or when no node was even looked at. */
   readonly preemption: PreemptionResult | null;
   /** How NodeResourcesFit scores, unless it is LeastAllocated. */
@@ -391,6 +397,13 @@ export interface ControllerManagerDetail {
   }[];
 }
 
+export interface ProbeFailure {
+  readonly probe: ProbeRow['kind'];
+  readonly atUs: number;
+  /** As in the kubelet's Event. */
+  readonly message: string;
+}
+
 export interface ProbeRow {
   readonly kind: 'startup' | 'liveness' | 'readiness';
   /** The probe runs whole periods after this instant. */
@@ -402,6 +415,8 @@ export interface ProbeRow {
   readonly streak: number;
   /** True while it keeps succeeding. The kubelet does not record these runs one by one. */
   readonly isSteady: boolean;
+  /** Set if its latest run has failed or ended in an error. */
+  readonly failure?: ProbeFailure;
 }
 
 export interface ContainerRow {
@@ -422,6 +437,8 @@ export interface ContainerRow {
   /** `hook`: preStop runs; `turn`: a sidecar waits for the other containers; `stop`: it has been signalled. */
   readonly stopping?: { readonly phase: 'hook' | 'turn' | 'stop'; readonly deadlineUs: number };
   readonly probes?: readonly ProbeRow[];
+  /** Set if a probe has caused the latest end of the container. */
+  readonly killedBy?: ProbeFailure;
 }
 
 export interface PodRow {
@@ -499,6 +516,8 @@ export interface RuntimeDetail {
     readonly milliCpu: number;
     /** A stand-in answers in place of its program. */
     readonly isStandIn?: boolean;
+    /** What its image runs without a command. Absent if the model does not know the image. */
+    readonly imageProgram?: string;
   }[];
   /** The first few files in dynamically provisioned volumes, with shortened contents. Absent if there are none. */
   readonly volumeFiles?: readonly (readonly [path: string, text: string])[];

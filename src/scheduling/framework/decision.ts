@@ -56,7 +56,7 @@ function unfold(record: DecisionRecord): Decision {
       freeMemoryInBytes: info.allocatable.memory - info.requested.memory,
     };
   });
-  const { attempt, startedAtUs, skippedFilters, skippedScores, chosen, tied, message } = record;
+  const { attempt, startedAtUs, skippedFilters, skippedScores, chosen, tied, message, fitError } = record;
   const { key, requests } = record.pod;
   return {
     pod: key,
@@ -70,6 +70,7 @@ function unfold(record: DecisionRecord): Decision {
     chosen,
     tied,
     message,
+    fitError,
     preemption: preemptionOf(record),
     ...strategyOf(record),
     ...(user && { user: { runs, defaultWinners: user.defaultWinners } }),
@@ -91,8 +92,8 @@ function preemptionOf({ preemption }: DecisionRecord): PreemptionResult | null {
 }
 
 /** A refusal with what a sentence about it needs; the plugins are asked again, so that the decision itself keeps no more than it must. */
-function verdictOf(pod: PodInfo, node: NodeInfo, plugin: string, { reasons }: Refusal): FilterVerdict {
-  const verdict = { plugin, fits: false, reasons };
+function verdictOf(pod: PodInfo, node: NodeInfo, plugin: string, { reasons, own }: Refusal): FilterVerdict {
+  const verdict = { plugin, fits: false, reasons, ...own };
   if (plugin === 'NodeResourcesFit') {
     const lacks = fitsRequest(pod, node).map(({ resource, requested, used, capacity }) => ({
       resource,

@@ -67,7 +67,13 @@ export interface Refusal extends Rejection {
 function runFilters(active: readonly ActiveFilter[], node: NodeInfo): Refusal | null {
   for (const { plugin, filter } of active) {
     const rejection = filter.check(node);
-    if (rejection !== null) return { plugin, resolvable: rejection.resolvable, reasons: rejection.reasons };
+    if (rejection !== null)
+      return {
+        plugin,
+        resolvable: rejection.resolvable,
+        reasons: rejection.reasons,
+        ...(rejection.own && { own: rejection.own }),
+      };
   }
   return null;
 }

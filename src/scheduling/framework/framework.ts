@@ -2,6 +2,7 @@ import type { Node } from '../../kube/types/node.ts';
 import type { Pod } from '../../kube/types/pod.ts';
 import type { KubeObject } from '../../kube/json/value.ts';
 import type { SortedMap } from '../../base/collections/sorted-map.ts';
+import type { FilterVerdict } from '../../protocol/view-state.ts';
 import type { NodeInfo } from './node-info.ts';
 import type { PodInfo } from './pod-info.ts';
 
@@ -9,6 +10,8 @@ import type { PodInfo } from './pod-info.ts';
 export interface Rejection {
   readonly resolvable: boolean;
   readonly reasons: readonly string[];
+  /** Set if a user's plugin has not worded the reason itself. */
+  readonly own?: Pick<FilterVerdict, 'isUnexplained' | 'error'> | undefined;
 }
 
 /** What plugins look up besides nodes and Pods, by `namespace/name`. Models the listers of the shared informers. */

@@ -1,6 +1,7 @@
 /** Chooses the motions of one action, by its events and their relations, never by the name of the command. */
 import { relationsFromObject } from '../../kube/relations/relations.ts';
 import type { Pod } from '../../kube/types/pod.ts';
+import { readFitError } from '../../scheduling/framework/read-fit-error.ts';
 import { observed } from '../../protocol/evidence.ts';
 import { isReleaseSecretKey } from '../../protocol/helm.ts';
 import { type SchedulingCycle, schedulingCyclesOf } from '../narration/decision/cycles.ts';
@@ -26,7 +27,6 @@ import { waitBefore } from './motions/wait.ts';
 import { remainder, writeMotion } from './motions/write.ts';
 import { causalGroups, likenessOf, withJointSweeps, type Writes } from './writes/causal-groups.ts';
 import { passingWritesOf } from './writes/passing.ts';
-import { blamesClaim } from './motions/waiting-claims.ts';
 import { podLivesOf } from './writes/pod-lives.ts';
 import { Snapshot } from '../cluster-model/objects/snapshot.ts';
 import type { Write } from '../cluster-model/objects/writes.ts';
@@ -147,7 +147,7 @@ function explainer(
   const decision = (group: Writes) => {
     const cycle = followed && cycleBefore(episode, followed.key, group);
     // No node is checked for a Pod whose claim is not ready, and the step that marks it shows the claim.
-    return cycle && !blamesClaim(cycle.decision.message)
+    return cycle && !readFitError(cycle.decision.fitError).blamesClaim
       ? once(
           `decision ${cycle.decision.chosen}`,
           schedulingMotions(trace, cycle, followed.object as Pod, true),

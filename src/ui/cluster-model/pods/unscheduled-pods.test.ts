@@ -40,6 +40,11 @@ test('what Kubernetes says in other words stays as it is', () => {
   ]);
 });
 
+test('an extended resource is not taken for CPU or memory', () => {
+  const message = '0/3 nodes are available: 3 Insufficient memory.example.com/hbm.';
+  expect(said(podWith(message))).toEqual([message]);
+});
+
 test('gates are a reason, and silence is none', () => {
   expect(said(podWith('', {}, 'SchedulingGated'))).toEqual(['held back by its scheduling gates']);
   expect(unscheduledReasons({ metadata: { name: 'web' }, status: { phase: 'Pending' } })).toEqual([]);

@@ -3,21 +3,9 @@ import { podRequests } from '../../../kube/pods/pod-requests.ts';
 import { quantityText, scaledInt64 } from '../../../kube/notation/quantity.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Text } from '../../../protocol/text.ts';
+import { readFitError } from '../../../scheduling/framework/read-fit-error.ts';
 
 const asPod = (object: unknown): Pod => object as Pod;
-
-/** What the scheduler's reasons are about, as they stand in a Pod's condition after their number. */
-const KINDS: readonly (readonly [string, string])[] = [
-  ['Insufficient cpu', 'cpu'],
-  ['Insufficient memory', 'memory'],
-  ['Too many pods', 'pods'],
-  ['node(s) had untolerated taint', 'taint'],
-  ['node(s) were unschedulable', 'cordoned'],
-  ["node(s) didn't match Pod's node affinity/selector", 'selector'],
-  ["node(s) didn't have free ports", 'ports'],
-];
-
-const kindOf = (reason: string): string => KINDS.find(([begins]) => reason.startsWith(begins))?.[1] ?? '';
 
 /**
  * Why a stored Pod has no node, as texts to be said one after the other: one that covers every node, or one for each reason with its number
@@ -29,20 +17,16 @@ export function unscheduledReasons(object: unknown): readonly Text[] {
   if (condition?.status !== 'False') return [];
   if (condition.reason === 'SchedulingGated') return [{ code: 'canvas.waiting.gated' }];
   const message = condition.message ?? '';
-  const reasons = reasonsIn(message);
-  const kinds = reasons.map(({ reason }) => kindOf(reason));
-  if (reasons.length === 0 || kinds.includes('')) return [{ code: message }];
-  if (kinds.length === 1) return [{ code: `canvas.waiting.${kinds[0]}`, params: resourceRequestParams(pod) }];
-  return reasons.map(({ n }, index) => ({ code: `canvas.waiting.some.${kinds[index]}`, params: { n } }));
-}
-
-/** `0/3 nodes are available: 2 Insufficient cpu, 1 node(s) were unschedulable. no new claims …` → its reasons. */
-function reasonsIn(message: string): readonly { readonly n: number; readonly reason: string }[] {
-  const list = /nodes are available: (.*?)\.(?: |$)/.exec(message)?.[1] ?? '';
-  return list.split(/, (?=\d+ )/).flatMap((part) => {
-    const found = /^(\d+) (.+)$/.exec(part);
-    return found ? [{ n: Number(found[1]), reason: found[2] ?? '' }] : [];
-  });
+  const { reasons } = readFitError(message);
+  const [first, second] = reasons;
+  if (first === undefined || reasons.some(({ shortage }) => shortage === undefined))
+    return [{ code: message }];
+  if (second === undefined)
+    return [{ code: `canvas.waiting.${first.shortage}`, params: resourceRequestParams(pod) }];
+  return reasons.map(({ count, shortage }) => ({
+    code: `canvas.waiting.some.${shortage}`,
+    params: { n: count },
+  }));
 }
 
 function resourceRequestParams(pod: Pod): Readonly<Record<string, string | number>> {

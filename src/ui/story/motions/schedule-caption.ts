@@ -12,8 +12,7 @@ function filterWording(decision: Decision): Wording {
   const rejected = nodesInOrder(decision).filter((node) => !passesFilters(node));
   const count = decision.nodes.length;
   const params = { count, rejected: rejected.length, node: rejected[0]?.name ?? '' };
-  // The PostFilter plugins append their own results.
-  const message = decision.message.replace(/\. (?:not found|preemption:).*$/, '.');
+  const message = decision.fitError;
   if (count === 0) return ['schedule.filter.early', 'schedule.message', { message }];
   const isAboutResources = rejected.some(({ filters }) => filters.at(-1)?.lacks !== undefined);
   const why = isAboutResources ? 'schedule.filter.requests' : 'schedule.filter.why';

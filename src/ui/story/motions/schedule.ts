@@ -75,11 +75,10 @@ export function schedulingMotions(
 function isNews({ decision }: SchedulingCycle, previous: SchedulingCycle | undefined): boolean {
   if (previous === undefined || decision.chosen !== '' || decision.preemption?.chosen) return true;
   const isWaitingForVictims = previous.decision.preemption?.chosen;
-  const reasons = (message: string) => message.split(' preemption:')[0];
+  const reasons = ({ fitError, message }: Decision) => fitError || message;
   const sources = ({ user }: Decision) => user?.runs.map(({ source }) => source).join();
   const isDifferent =
-    reasons(decision.message) !== reasons(previous.decision.message) ||
-    sources(decision) !== sources(previous.decision);
+    reasons(decision) !== reasons(previous.decision) || sources(decision) !== sources(previous.decision);
   return !isWaitingForVictims && isDifferent;
 }
 

@@ -2,11 +2,7 @@
 import { formatLabelSelector } from '../../../kube/notation/labels.ts';
 import type { Affinity, Pod } from '../../../kube/types/pod.ts';
 import { fileNameOf } from '../../../protocol/addons/extensions.ts';
-import {
-  filterErrorPrefix,
-  isUserPlugin,
-  reasonForFalse,
-} from '../../../protocol/addons/scheduler-plugins.ts';
+import { isUserPlugin } from '../../../protocol/addons/scheduler-plugins.ts';
 import type { FilterVerdict, ResourceShortfall } from '../../../protocol/view-state.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { filterReasonOf, formatMemory, milliCpuToCores } from '../../narration/decision/captions.ts';
@@ -63,12 +59,13 @@ export const selectorsOf = (rules: Affinity['podAffinity']): string =>
     .map(({ labelSelector }) => formatLabelSelector(labelSelector))
     .join('; ');
 
-function ownRejectionOf(t: Translate, { plugin, reasons: [reason = ''] }: FilterVerdict): Rejection {
+function ownRejectionOf(
+  t: Translate,
+  { plugin, reasons: [reason = ''], isUnexplained, error }: FilterVerdict,
+): Rejection {
   const file = fileNameOf(plugin);
-  if (reason === reasonForFalse(plugin)) return { title: t('scene.own.false'), detail: file };
-  const [, error] = reason.split(filterErrorPrefix(plugin));
-  if (error !== undefined)
-    return { title: t('scene.own.error', { point: 'filter' }), detail: error.replace(/^\S+ /, '') };
+  if (isUnexplained) return { title: t('scene.own.false'), detail: file };
+  if (error !== undefined) return { title: t('scene.own.error', { point: 'filter' }), detail: error };
   return { title: reason, detail: t('scene.own.reason', { file }) };
 }
 

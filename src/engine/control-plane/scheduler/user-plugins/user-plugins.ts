@@ -131,10 +131,12 @@ function filterOf(attempt: Attempt, plugin: Plugin, earlier: readonly FilterPlug
       const reasons = [answer.message];
       attempt.filterErrors.set(reasons, answer);
       if (nodes.includes(node)) hasFailed = answer;
-      return { resolvable: false, reasons };
+      return { resolvable: false, reasons, own: { error: answer.error.message } };
     }
     if (answer.type === 'string') return { resolvable: true, reasons: [answer.text] };
-    return answer.text === 'true' ? null : { resolvable: true, reasons: [reasonForFalse(name)] };
+    return answer.text === 'true'
+      ? null
+      : { resolvable: true, reasons: [reasonForFalse(name)], own: { isUnexplained: true } };
   };
   return { name, prepare: () => ({ check }), mayHelp: () => true };
 }
