@@ -1,5 +1,6 @@
 import type { EventId, PartId, Wire } from './ids.ts';
 import type { LocalFact } from './local-fact.ts';
+import type { NodeFailure } from './node-failure.ts';
 import type { OutputReport, RequestReport } from './program-call.ts';
 import type { Reason, RecordedReason } from './reason.ts';
 
@@ -40,6 +41,8 @@ export interface HopEvent extends TraceBase {
   readonly reason?: Reason;
   /** Only on the page: the terminal's program that sent this request. */
   readonly programs?: RequestReport;
+  /** Only on the page, for an error of a kubelet or a runtime. */
+  readonly failure?: NodeFailure;
 }
 
 /** A part, or one thing inside a part (`subject`), went from one named state into another, or a stage of work began. */

@@ -1,4 +1,5 @@
 /** The Container Runtime Interface between a kubelet and its runtime (k8s.io/cri-api runtime/v1), reduced to what is modelled. */
+import type { NodeFailure } from '../../protocol/node-failure.ts';
 import type { FileTreeEntry } from './files.ts';
 import type { ForwardedReply, ForwardedRequest } from './port-forward.ts';
 
@@ -413,6 +414,8 @@ export type CriResponse =
       readonly message: string;
       /** The image of a failed pull looks like the user's own build. Only the model sees this. */
       readonly isLocalBuild?: true;
+      /** Not CRI: what the error means, for the page. */
+      readonly failure?: NodeFailure;
     };
 
 /** A line a container wrote; runtimes write them to a file on the node, kubelets read them for `kubectl logs`. */

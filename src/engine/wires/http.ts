@@ -1,4 +1,5 @@
 import { percentEncode } from '../../base/go/url.ts';
+import type { NodeFailure } from '../../protocol/node-failure.ts';
 import type { RequestReport } from '../../protocol/program-call.ts';
 import type { Reason } from '../../protocol/reason.ts';
 import type { ForwardedRequest } from './port-forward.ts';
@@ -51,6 +52,8 @@ export interface HttpResponse {
   readonly headers?: readonly (readonly [string, string])[];
   /** The client's error if the TLS handshake failed. The request was then never read, and `code` is 503. */
   readonly tlsError?: string;
+  /** Not HTTP: what a kubelet's error means, for the page. */
+  readonly failure?: NodeFailure;
 }
 
 /** One message of an open stream: a watch event, a chunk of a log. */

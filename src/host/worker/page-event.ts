@@ -31,6 +31,10 @@ function withFacts(trace: Simulator['trace'], event: TraceEvent): TraceEvent {
     const { programs, ...request } = body as HttpRequest;
     return Object.assign(event, { sizeInBytes: sizeOnWire(request), programs });
   }
+  if ('failure' in body && (event.wire === 'cri' || event.wire === 'http')) {
+    const { failure, ...response } = body as HttpResponse;
+    return Object.assign(event, { sizeInBytes: sizeOnWire(response), failure });
+  }
   // The trace creates a new object each time that it hands out a hop.
   const items = event.to === 'kubectl' && event.role === 'answer' ? itemsOf(body as HttpResponse) : undefined;
   return Object.assign(event, { sizeInBytes: sizeOnWire(body) }, items && { items });

@@ -191,3 +191,10 @@ export function printedPodStatus(pod: Pod): PrintedPodStatus {
   }
   return { ready: tally.ready, total, status, restarts: tally.restarts, lastRestart: tally.lastRestart };
 }
+
+/** Begins the status message of a Pod that its kubelet has not admitted. No other field of a real Pod says so. */
+export const REJECTION_PREFIX = 'Pod was rejected: ';
+
+/** Its kubelet did not admit it. Its reason may be Evicted, although it never ran. */
+export const isRejected = (pod: Pod | undefined): boolean =>
+  pod?.status?.phase === 'Failed' && pod.status.message?.startsWith(REJECTION_PREFIX) === true;

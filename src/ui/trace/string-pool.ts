@@ -31,6 +31,7 @@ export class StringPool {
         ...(event.items && { items: event.items }),
         ...(event.reason && { reason: event.reason }),
         ...(event.programs && { programs: event.programs }),
+        ...(event.failure && { failure: event.failure }),
         ...(reasons && { reasons }),
       };
     if (kind === 'phase') {

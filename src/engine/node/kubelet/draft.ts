@@ -93,6 +93,7 @@ export function draftOfView(v: ContainerView): Draft<ContainerView> {
     exitedAtUs: v.exitedAtUs,
     image: v.image,
     probes: v.probes,
+    killedBy: v.killedBy,
     ending: v.ending,
     isReplaced: v.isReplaced,
     usesInBytes: v.usesInBytes,

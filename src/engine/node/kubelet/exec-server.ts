@@ -27,12 +27,9 @@ export function serveExec(
   const worker = workerOf(state, `${namespace}/${pod}`);
   const live = worker?.containers.find(({ name }) => name === container)?.live;
   if (!worker || live?.state !== 'RUNNING') {
-    respond(
-      reply,
-      worker ? 500 : 404,
-      worker ? `container not found ("${container}")` : 'pod does not exist',
-      env,
-    );
+    if (worker)
+      respond({ ...reply, failure: 'not-running' }, 500, `container not found ("${container}")`, env);
+    else respond(reply, 404, 'pod does not exist', env);
     return state;
   }
   const options = { pod: worker.key, label: `${worker.key}/${container}` };

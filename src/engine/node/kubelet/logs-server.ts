@@ -1,4 +1,5 @@
 /** `GET /containerLogs/…`: what kube-apiserver asks for `kubectl logs`. Models pkg/kubelet/server and kuberuntime/logs. */
+import type { NodeFailure } from '../../../protocol/node-failure.ts';
 import { stateWith } from './draft.ts';
 import { timeText } from '../../../kube/notation/time.ts';
 import type { CriLogLine, CriResponse, ExecChunk } from '../../wires/cri.ts';
@@ -11,8 +12,13 @@ interface Target {
   readonly id: string;
 }
 
+interface NoTarget {
+  readonly failure: NodeFailure;
+  readonly message: string;
+}
+
 export function respond(
-  request: HttpReply,
+  request: HttpReply & { readonly failure?: NodeFailure },
   code: number,
   body: unknown,
   { context }: Env,
@@ -25,6 +31,7 @@ export function respond(
     contentType: typeof body === 'string' || body === null ? 'text/plain' : 'application/json',
     warnings: [],
     body,
+    ...(request.failure && { failure: request.failure }),
   };
   context.send({
     to: request.to,
@@ -49,17 +56,19 @@ const PULL_FAILURES: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** The container whose log is meant, or why there is none, in the kubelet's words. */
-function target(worker: PodWorker, view: ContainerView, previous: boolean): Target | string {
+function target(worker: PodWorker, view: ContainerView, previous: boolean): Target | NoTarget {
   const pod = worker.pod.metadata.name;
   if (previous) {
     const id = runtimeIdOf(view.last?.containerID);
-    return id ? { id } : `previous terminated container "${view.name}" in pod "${pod}" not found`;
+    const message = `previous terminated container "${view.name}" in pod "${pod}" not found`;
+    return id ? { id } : { failure: 'no-previous', message };
   }
   if (view.live === null || view.live.state === 'CREATED') {
     const { initContainerStatuses = [], containerStatuses = [] } = worker.status;
     const status = [...initContainerStatuses, ...containerStatuses].find(({ name }) => name === view.name);
     const why = status?.state?.waiting?.reason ?? view.waiting?.reason ?? 'ContainerCreating';
-    return `container "${view.name}" in pod "${pod}" is waiting to start: ${PULL_FAILURES.get(why) ?? why}`;
+    const message = `container "${view.name}" in pod "${pod}" is waiting to start: ${PULL_FAILURES.get(why) ?? why}`;
+    return { failure: 'not-started', message };
   }
   return { id: view.live.id };
 }
@@ -86,8 +95,8 @@ export function serveLog(
     return state;
   }
   const found = target(worker, view, queryValue(request, 'previous') === 'true');
-  if (typeof found === 'string') {
-    respond(reply, 400, found, env);
+  if ('failure' in found) {
+    respond({ ...reply, failure: found.failure }, 400, found.message, env);
     return state;
   }
   const follow = queryValue(request, 'follow') === 'true';

@@ -51,6 +51,7 @@ function probeRow(worker: PodWorker, container: string, probe: ProbeState): Prob
     last,
     streak: probe.run,
     isSteady: isActive && last === true && probe.result === true && probe.answer?.ok === true,
+    ...(probe.failure && { failure: probe.failure }),
   };
 }
 
@@ -74,6 +75,7 @@ function containerRow(worker: PodWorker, view: ContainerView): ContainerRow {
     const deadlineUs = ending.sinceUs + ending.graceInSeconds * SECOND;
     row.stopping = { phase: ending.phase, deadlineUs };
   }
+  if (view.killedBy) row.killedBy = view.killedBy;
   if (probes.length > 0) row.probes = probes.map((probe) => probeRow(worker, name, probe));
   return row;
 }

@@ -41,6 +41,7 @@ function newView(pod: Pod, name: string, kind: ContainerView['kind']): Container
     exitedAtUs: 0,
     image: '',
     probes: [],
+    killedBy: null,
     ending: null,
     isReplaced: false,
     usesInBytes: 0,

@@ -29,7 +29,7 @@ import { NETWORK_NOT_READY } from './node-status.ts';
 import { isKillSuspended, mustEnd, onKillAnswer, terminate } from './pod-kill.ts';
 import { containerSpec, phaseOf, podStatus, terminatedState } from './pod-status.ts';
 import { moveWorker } from './pod-worker.chart.ts';
-import { armProbes, endProbes, freshProbes } from './prober.ts';
+import { armProbes, endProbes, fatalFailureOf, freshProbes } from './prober.ts';
 import { completeResize, onContainerUpdated, updateNextContainer } from './resize.ts';
 import { sandboxConfigOf } from './sandbox-config.ts';
 import { setStatus } from './status-manager.ts';
@@ -522,7 +522,7 @@ export function noteContainer(
   const next = isOver ? endProbes(begun.state, worker, view, env) : begun.state;
   // The back-off of a container that was replaced counts from the end of the attempt before.
   const exitedAtUs = isOver && (isNew || !view.isReplaced) ? { exitedAtUs: live.finishedAtUs } : {};
-  const over = isOver ? { probes: [], ...exitedAtUs } : {};
+  const over = isOver ? { probes: [], killedBy: fatalFailureOf(view, live.id), ...exitedAtUs } : {};
   const noted = withContainerView(worker, live.name, { live, ...begun.change, ...over });
   const now = noted.containers.find((c) => c.name === live.name) as ContainerView;
   if (live.state === 'RUNNING' && isNew) armProbes(noted, now, env);
@@ -541,6 +541,7 @@ function noteAttempt(
   if (view.live === null) return { state, change: { probes } };
   const change = {
     probes,
+    killedBy: view.live.state === 'EXITED' ? view.killedBy : fatalFailureOf(view, view.live.id),
     restarts: live.attempt,
     last: terminatedState(view.live, env),
     exitedAtUs: view.live.finishedAtUs,

@@ -29,7 +29,12 @@ export function servePortForward(
       pod,
     });
   if (worker)
-    respond(reply, 500, `failed to find sandboxID for pod ${name}_${namespace}(${worker.uid})`, env);
+    respond(
+      { ...reply, failure: 'not-running' },
+      500,
+      `failed to find sandboxID for pod ${name}_${namespace}(${worker.uid})`,
+      env,
+    );
   else respond(reply, 404, 'pod does not exist', env);
   return state;
 }

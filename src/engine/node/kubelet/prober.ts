@@ -4,6 +4,7 @@
  * nothing. Other probes are really run. Models prober/worker.go and prober_manager.go.
  */
 import type { Probe } from '../../../kube/types/pod.ts';
+import type { ProbeFailure } from '../../../protocol/view-state.ts';
 import { commandTimedOut } from '../../os/net/prober.ts';
 import type { CriResponse, ProbeResult } from '../../wires/cri.ts';
 import { runtimeIdOf } from './container-id.ts';
@@ -239,16 +240,20 @@ export function onProbeAnswer(
   return rerun === undefined ? count(state, first, result, env, sync) : run(state, purpose.key, first, env);
 }
 
+function messageOf({ kind }: ProbeState, { ok, output, isError }: ProbeResult): string {
+  const what = ok ? 'warning' : isError ? 'errored and resulted in unknown state' : 'failed';
+  return `${NAMES[kind]} probe ${what}: ${output}`;
+}
+
 function recordResult(
   state: KubeletState,
   { worker, view, probe }: Found,
   result: ProbeResult,
   env: Env,
 ): KubeletState {
-  const { ok, output, isWarning, isError } = result;
+  const { ok, isWarning } = result;
   if (ok && !isWarning) return state;
-  const what = ok ? 'warning' : isError ? 'errored and resulted in unknown state' : 'failed';
-  const message = `${NAMES[probe.kind]} probe ${what}: ${output}`;
+  const message = messageOf(probe, result);
   return podEvent(state, worker, 'Warning', ok ? 'ProbeWarning' : 'Unhealthy', message, env, view.name);
 }
 
@@ -259,6 +264,12 @@ function counted(probe: ProbeState, ok: boolean, threshold: number): ProbeState 
   return { ...probe, last: ok, run: inARow, result: isDecided ? ok : probe.result, onHold };
 }
 
+/** The failure of the probe that has reached its threshold, and so ends the attempt with this id. */
+export function fatalFailureOf({ live, probes }: ContainerView, id: string): ProbeFailure | null {
+  if (live?.id !== id) return null;
+  return probes.find(({ onHold, last }) => onHold && last === false)?.failure ?? null;
+}
+
 /** One more result. */
 function count(state: KubeletState, found: Found, result: ProbeResult, env: Env, sync: Sync): KubeletState {
   const { worker, view, probe } = found;
@@ -267,7 +278,10 @@ function count(state: KubeletState, found: Found, result: ProbeResult, env: Env,
   const spec = specOf(worker, view.name, probe.kind);
   const { failureThreshold = 3, successThreshold = 1 } = spec;
   const threshold = ok ? successThreshold : failureThreshold;
-  const after = isError ? probe : counted(probe, ok, threshold);
+  const failure = ok
+    ? undefined
+    : { probe: probe.kind, atUs: env.context.nowUs, message: messageOf(probe, result) };
+  const after = { ...(isError ? probe : counted(probe, ok, threshold)), failure };
   if (after.last === false) env.context.explain(probeReason(worker, view.name, spec, after, result.output));
   const now = withProbe(worker, view, after);
   const next = withPod(recordResult(state, found, result, env), now);

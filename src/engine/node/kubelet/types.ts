@@ -3,6 +3,7 @@ import type { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { NodeAmounts } from '../../../kube/pods/node-resources.ts';
 import type { Lease, Node, Taint } from '../../../kube/types/node.ts';
 import type { ContainerStateTerminated, Pod, PodStatus } from '../../../kube/types/pod.ts';
+import type { ProbeFailure } from '../../../protocol/view-state.ts';
 import type { EventId, PartId } from '../../../protocol/ids.ts';
 import type { MachineProblem } from '../../../protocol/machine-problem.ts';
 import type { ClientState } from '../../client-go/client.ts';
@@ -121,6 +122,8 @@ export interface ProbeState {
   readonly result: boolean | null;
   /** Not asked again before the container is a new one. */
   readonly onHold: boolean;
+  /** For the page: set if the latest run has failed or ended in an error. */
+  readonly failure?: ProbeFailure | undefined;
 }
 
 /** How far the end of a container has come: its preStop hook runs, it waits for others that end first, it was told to stop. */
@@ -149,6 +152,8 @@ export interface ContainerView {
   /** The image that the manifest named when the latest attempt was made; empty = not known. */
   readonly image: string;
   readonly probes: readonly ProbeState[];
+  /** For the page: the probe that has caused the latest end. */
+  readonly killedBy: ProbeFailure | null;
   readonly ending: Ending | null;
   /** It was ended to be started anew, whatever the restart policy says. */
   readonly isReplaced: boolean;

@@ -96,7 +96,13 @@ export function execSync(
   }
   const shell = commandIn(state, record, call.command, filesOf(state, record), context, call);
   if (!shell) {
-    answerError(context, reply, 'Unknown', missingProgram(call.command[0] ?? ''), EXEC_IN_US);
+    const error = { code: 'Unknown', message: missingProgram(call.command[0] ?? '') };
+    answer(
+      context,
+      reply,
+      { method: 'error', id: reply.id, ...error, failure: 'missing-program' },
+      EXEC_IN_US,
+    );
     return state;
   }
   const { timeoutInSeconds } = call;

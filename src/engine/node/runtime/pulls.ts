@@ -122,7 +122,9 @@ function failed(
   context: Context,
 ): RuntimeState {
   move(context, imageChart, pull.full, pull.value, 'refuse');
-  for (const reply of pull.waiters) answer(context, reply, { method: 'error', id: reply.id, ...error });
+  const failure = error.code === 'NotFound' && ({ failure: 'missing-image' } as const);
+  for (const reply of pull.waiters)
+    answer(context, reply, { method: 'error', id: reply.id, ...error, ...failure });
   return { ...state, pulls: state.pulls.without(pull.full) };
 }
 

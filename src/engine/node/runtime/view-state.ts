@@ -4,7 +4,7 @@ import { parseImageReference } from '../../../kube/notation/image-reference.ts';
 import type { ImageRow, ViewState } from '../../../protocol/view-state.ts';
 import type { Catalogue } from '../../os/catalogue.ts';
 import { entriesBelow, inodeOf } from '../../os/files/tree.ts';
-import type { CriImage } from '../../wires/cri.ts';
+import type { CriContainerSpec, CriImage } from '../../wires/cri.ts';
 import { podOf } from './answers.ts';
 import { PROVISIONED_ROOT } from './host-paths.ts';
 import { catalogued } from './images.ts';
@@ -12,6 +12,17 @@ import { filesOfImage } from './known-images/image-files.ts';
 import { servesAsStandIn } from './program-parts.ts';
 import { CATALOGUE, type RuntimeConfig, type RuntimeState } from './types.ts';
 import { memoryOf, ownCoresOf } from './usage.ts';
+
+/** An entrypoint script gives way to the image's command. */
+const imageProgramIn = memoizeByIdentity((catalogue: Catalogue) =>
+  memoizeByIdentity(({ image }: CriContainerSpec): { readonly imageProgram?: string } => {
+    const reference = parseImageReference(image);
+    const known = typeof reference === 'string' ? undefined : catalogued(catalogue, reference);
+    const [first, second = '-'] = [...(known?.entrypoint ?? []), ...(known?.cmd ?? [])];
+    if (first === undefined) return {};
+    return { imageProgram: first.endsWith('.sh') && !second.startsWith('-') ? second : first };
+  }),
+);
 
 const ROWS_MAX = 120;
 const VOLUME_ENTRIES_MAX = 24;
@@ -87,6 +98,7 @@ export function runtimeViewState(config: RuntimeConfig, state: RuntimeState): Vi
         memoryInBytes: c.info.state === 'RUNNING' ? memoryOf(state, c) : 0,
         milliCpu: c.info.state === 'RUNNING' ? Math.round(ownCoresOf(state, c) * 1000) : 0,
         ...(servesAsStandIn(c) && { isStandIn: true }),
+        ...imageProgramIn(state[CATALOGUE])(c.spec),
       })),
       ...(volumeFiles.length > 0 && { volumeFiles }),
       images: [...state.images.values()].map(imageRowIn(state[CATALOGUE])),

@@ -1,7 +1,7 @@
 import { memoizeByIdentity } from '../../../base/collections/memo.ts';
 import { observedContainersOf } from '../../../kube/support/stand-ins.ts';
 import type { Container, Pod } from '../../../kube/types/pod.ts';
-import type { ViewState } from '../../../protocol/view-state.ts';
+import type { RuntimeDetail, ViewState } from '../../../protocol/view-state.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { viewStateDetailOf } from '../components/view-state-detail.ts';
 
@@ -14,9 +14,28 @@ const standInsIn = memoizeByIdentity((runtime: ViewState): ReadonlySet<string> =
 /** A Docker node also has a containerd, which is not the kubelet's runtime. */
 const RUNTIMES = ['dockerd', 'cri-o', 'containerd'];
 
+const runtimeStateAt = (trace: TraceWindow, us: number, node = ''): ViewState | undefined =>
+  RUNTIMES.map((name) => trace.viewStateAt(`${name}/${node}`, us)).find(Boolean);
+
+/** What the runtime has of each attempt of a container. */
+export function runtimeRowsOf(
+  trace: TraceWindow,
+  us: number,
+  { metadata, spec }: Pod,
+  container: string,
+): RuntimeDetail['containers'] {
+  const { containers = [] } = viewStateDetailOf(runtimeStateAt(trace, us, spec.nodeName), 'runtime') ?? {};
+  return containers.filter(
+    ({ pod, name }) => pod === `${metadata.namespace}/${metadata.name}` && name === container,
+  );
+}
+
+export const isStandInAt = (trace: TraceWindow, us: number, pod: Pod, container: string): boolean =>
+  runtimeRowsOf(trace, us, pod, container).some(({ isStandIn }) => isStandIn);
+
 /** The containers of a Pod in which a stand-in decides whether it looks healthy. */
 export function standInsOf(trace: TraceWindow, us: number, { metadata, spec }: Pod): readonly Container[] {
-  const state = RUNTIMES.map((name) => trace.viewStateAt(`${name}/${spec.nodeName}`, us)).find(Boolean);
+  const state = runtimeStateAt(trace, us, spec.nodeName);
   const standIns = state && standInsIn(state);
   if (!standIns?.size) return [];
   const { namespace, name } = metadata;

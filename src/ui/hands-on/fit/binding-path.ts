@@ -1,5 +1,5 @@
 /** The way of the user's Binding: through kube-apiserver to etcd, and from there to the node's kubelet. */
-import { printedPodStatus } from '../../../kube/pods/pod-status.ts';
+import { isRejected, printedPodStatus } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { keyOf } from '../../../kube/json/value.ts';
 import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
@@ -29,7 +29,6 @@ import { titleBox } from '../../shapes/component.ts';
 import type { IconName } from '../../shapes/icons.ts';
 import { recordBox } from '../../shapes/records/record.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
-import { isRejected } from '../../cluster-model/objects/effect.ts';
 import { nodeId } from '../../shapes/things/node.ts';
 
 export type Admission = 'waiting' | 'admitted' | 'rejected';

@@ -1,6 +1,6 @@
 /** One Pod tried on every node: what the picture contains, with translated text and no sizes. */
 import { groupBy } from '../../../base/collections/group-by.ts';
-import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
+import { isPodTerminal, isRejected } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
 import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
@@ -14,7 +14,6 @@ import { appColoursOf } from '../../widgets/objects/app-colour.ts';
 import type { Track, TrackBlock } from '../../shapes/poses/close-up-pose.ts';
 import type { Barrier, Mark } from '../../shapes/poses/pose.ts';
 import { blankBlock, usedOf } from '../../shapes/nodes/track.ts';
-import { isRejected } from '../../cluster-model/objects/effect.ts';
 import { relevanceTo, shortLabelKey } from '../../story/poses/constraints.ts';
 import { statusField } from '../../story/poses/fields.ts';
 import { marksOf } from '../../story/poses/marks.ts';

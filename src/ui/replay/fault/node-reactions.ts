@@ -1,5 +1,5 @@
 /** What a fault does to Nodes and Pods, read from their records. */
-import { conditionOf, isConditionTrue, isPodReady } from '../../../kube/pods/pod-status.ts';
+import { conditionOf, isConditionTrue, isPodReady, isRejected } from '../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
@@ -16,7 +16,7 @@ import {
 } from '../../../protocol/evidence.ts';
 import { countOf } from '../../../protocol/reason.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
-import { isNewPod, isRejected, restartsOf, wasSound } from './pods.ts';
+import { isNewPod, restartsOf, wasSound } from './pods.ts';
 import type { Focus, Incident } from './incident.ts';
 import { inTurns, writeFlows, writesOf } from './observed.ts';
 import { podKeyOf } from './roles.ts';

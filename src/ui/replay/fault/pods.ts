@@ -1,6 +1,6 @@
 /** What a fault's story needs to know about a Pod. */
 import type { KubeObject } from '../../../kube/json/value.ts';
-import { isPodReady } from '../../../kube/pods/pod-status.ts';
+import { isPodReady, isRejected } from '../../../kube/pods/pod-status.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
@@ -24,10 +24,6 @@ export const isNewPod = (
   pod: Pod,
 ): boolean =>
   (trace.objectAt(key, action.atUs)?.object as Pod | undefined)?.metadata.uid !== pod.metadata.uid;
-
-/** The kubelet has refused to admit it. Its reason may be Evicted, although it never ran. */
-export const isRejected = (pod: Pod | undefined): boolean =>
-  pod?.status?.message?.startsWith('Pod was rejected') === true;
 
 export const restartsOf = (pod: Pod | undefined): number =>
   (pod?.status?.containerStatuses ?? []).reduce((sum, { restartCount = 0 }) => sum + restartCount, 0);

@@ -1,10 +1,12 @@
-/** What a kubelet fails at, by a Pod's status and Events. */
+/** What a kubelet fails at, by a Pod's status and Events, and by its own state. */
 import type { KubeObject } from '../../../kube/json/value.ts';
-import { STAND_IN_LOG_PREFIX } from '../../../kube/support/stand-ins.ts';
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import type { ProbeFailure } from '../../../protocol/view-state.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import { isStandInAt } from '../../cluster-model/pods/stand-ins.ts';
+import { containersAt } from '../../story/motions/probe.ts';
 import { containersOf, newRestartsOf, type Result } from './result.ts';
 
 export interface Cause {
@@ -15,8 +17,8 @@ export interface Cause {
   readonly message?: string | undefined;
   /** The container that runs a stand-in for its program. */
   readonly standIn?: Readonly<{ container: string; image: string }>;
-  /** The image that the registry does not deliver, and its answer. */
-  readonly registry?: Readonly<{ image: string; answer: string }>;
+  /** The image that the registry does not deliver. */
+  readonly registry?: Readonly<{ container: string; image: string }>;
 }
 
 interface EventFields {
@@ -45,13 +47,11 @@ function startCauseOf(pod: Pod, events: readonly EventFields[], { t }: Result): 
     t('replay.outcome.notCreated'),
   ];
   if (pulled) {
-    const isMissing = events.some(({ message = '' }) => /^Failed to pull.*: not found/.test(message));
-    const answer = t(isMissing ? 'stage.missing' : 'replay.outcome.notPulled');
     return {
       name: 'pull',
       finding,
       message: pulled.state?.waiting?.message,
-      registry: { image: pulled.image ?? '', answer },
+      registry: { container: pulled.name, image: pulled.image ?? '' },
     };
   }
   const created = waitingFor(/^CreateContainer/);
@@ -65,52 +65,52 @@ type Status = ReturnType<typeof containersOf>[number];
 const containerOf = ({ spec }: Pod, { name }: Status) =>
   [...(spec.initContainers ?? []), ...spec.containers].find((one) => one.name === name);
 
-/** A readiness probe fails while a container is down, but never restarts it. */
+const failedProbeOf = ({ probe, message }: ProbeFailure, { t }: Result): Omit<Cause, 'name'> => ({
+  finding: t('replay.outcome.probeFails', { probe: `${probe}Probe` }),
+  message,
+});
+
 function restartCauseOf(
   { state, lastState }: Status,
-  messages: readonly string[],
-  { t }: Result,
+  killedBy: ProbeFailure | undefined,
+  result: Result,
 ): Cause | undefined {
-  const message = messages.findLast((one) => /^(?:Liveness|Startup) probe failed/.test(one));
-  const probe = `${message?.split(' ')[0]?.toLowerCase()}Probe`;
-  if (message) return { name: 'probe', finding: t('replay.outcome.probeFails', { probe }), message };
+  if (killedBy) return { name: 'probe', ...failedProbeOf(killedBy, result) };
   const exitCode = (state?.terminated ?? lastState?.terminated)?.exitCode;
-  return exitCode === undefined ? undefined : { name: 'restart', finding: t('stage.exit', { exitCode }) };
+  return exitCode === undefined
+    ? undefined
+    : { name: 'restart', finding: result.t('stage.exit', { exitCode }) };
 }
 
 /** The readiness probe runs only after the startup probe has succeeded. */
-function probeCauseOf(pod: Pod, held: Status, messages: readonly string[], { t }: Result): Cause | undefined {
-  const kind = held.started === false ? 'startup' : 'readiness';
-  const probe = `${kind}Probe` as const;
+const awaitedProbeOf = ({ started }: Status) => (started === false ? 'startup' : 'readiness');
+
+function probeCauseOf(
+  pod: Pod,
+  held: Status,
+  failure: ProbeFailure | undefined,
+  result: Result,
+): Cause | undefined {
+  const probe = `${awaitedProbeOf(held)}Probe` as const;
   if (!containerOf(pod, held)?.[probe]) return undefined;
-  const message = messages.findLast((one) => one.toLowerCase().startsWith(`${kind} probe `));
-  const finding = t(`replay.outcome.${message ? 'probeFails' : 'probeDue'}`, { probe });
+  if (failure) return { name: 'unready', ...failedProbeOf(failure, result) };
   return {
     name: 'unready',
-    finding,
-    message: message ?? t('replay.outcome.unprobed', { probe, container: held.name }),
+    finding: result.t('replay.outcome.probeDue', { probe }),
+    message: result.t('replay.outcome.unprobed', { probe, container: held.name }),
   };
 }
 
-/** A stand-in does none of the work that its Pod waits for. Its log says what it is, or the command has warned of it. */
-function standInCauseOf(
-  pod: Pod,
-  held: Status,
-  { cluster: { trace, us }, command, t }: Result,
-): Cause | undefined {
-  const [{ metadata }, container] = [pod, held.name];
+/** A stand-in does none of the work that its Pod waits for. */
+function standInCauseOf(pod: Pod, held: Status, us: number, { cluster, t }: Result): Cause | undefined {
   const { image = '' } = containerOf(pod, held) ?? {};
-  const logs = trace.logsOf(`pods/${metadata.namespace}/${metadata.name}/${container}`, us).slice(0, 2);
-  const isStandIn =
-    logs.some(({ text }) => text.startsWith(STAND_IN_LOG_PREFIX)) ||
-    command?.output.some(({ text }) => text.includes(`Warning: ${image} is not simulated`));
-  return isStandIn
-    ? { name: 'standIn', finding: t('replay.outcome.standIn'), standIn: { container, image } }
+  return isStandInAt(cluster.trace, us, pod, held.name)
+    ? { name: 'standIn', finding: t('replay.outcome.standIn'), standIn: { container: held.name, image } }
     : undefined;
 }
 
-/** Only the container that holds the Pod now counts, and only the Events about it. */
-function runCauseOf(entry: KeyedObject, events: readonly EventFields[], result: Result): Cause | undefined {
+/** Only the container that holds the Pod now counts. */
+function runCauseOf(entry: KeyedObject, result: Result): Cause | undefined {
   const [pod, hasRestarted] = [entry.object as Pod, newRestartsOf(entry, result) > 0];
   const all = containersOf(pod).toSorted((a, b) => Number(a.ready) - Number(b.ready));
   const restarted = all.find(
@@ -118,20 +118,21 @@ function runCauseOf(entry: KeyedObject, events: readonly EventFields[], result: 
   );
   const held = restarted ?? all.find(({ ready, state }) => !ready && state?.running);
   if (held === undefined) return undefined;
-  const messages = events.flatMap(({ involvedObject, message = '' }) =>
-    involvedObject?.fieldPath?.endsWith(`{${held.name}}`) ? message : [],
-  );
-  const cause = restarted
-    ? restartCauseOf(held, messages, result)
-    : probeCauseOf(pod, held, messages, result);
+  const { trace, us } = result.cluster;
+  const row = containersAt(trace, pod, us).find(({ name }) => name === held.name);
+  const failure = restarted
+    ? row?.killedBy
+    : row?.probes?.find(({ kind }) => kind === awaitedProbeOf(held))?.failure;
+  const cause = restarted ? restartCauseOf(held, failure, result) : probeCauseOf(pod, held, failure, result);
   // A stand-in explains a probe that has failed, or an init container that never ends.
-  const isWorkMissing = cause ? messages.includes(cause.message ?? '') : pod.status?.phase === 'Pending';
-  return (isWorkMissing && standInCauseOf(pod, held, result)) || cause;
+  const isWorkMissing = cause ? failure !== undefined : pod.status?.phase === 'Pending';
+  // By the instant of a fatal failure, the container may already have been stopped.
+  return (isWorkMissing && standInCauseOf(pod, held, failure ? failure.atUs - 1 : us, result)) || cause;
 }
 
 export function causeOf(entry: KeyedObject, result: Result): Cause | undefined {
   const pod = entry.object as Pod;
   if (pod.metadata.deletionTimestamp || isPodTerminal(pod)) return undefined;
   const events = eventsOf(pod, result.cluster);
-  return startCauseOf(pod, events, result) ?? runCauseOf(entry, events, result);
+  return startCauseOf(pod, events, result) ?? runCauseOf(entry, result);
 }

@@ -8,7 +8,7 @@ import { etcdShape, etcdTitle } from '../../shapes/things/etcd.ts';
 import { panelPaint } from '../../shapes/things/panel.ts';
 import { linesBox } from '../parts/lines-box.ts';
 import { narrowSlotBox } from './cards.ts';
-import { evidenceOfMessages } from './messages.ts';
+import { evidenceOfMessages, registryAnswerOf } from './messages.ts';
 import { outputPanel } from './output.ts';
 import { type Stage, times } from './path.ts';
 import {
@@ -51,8 +51,11 @@ interface Columns {
 
 /** What a kubelet fails at, if there is room. */
 function causeBox(stage: Stage, { actor: width, scale }: Columns, outcome: Outcome): Child {
-  const { registry, finding } = outcome.verdict.cause ?? {};
-  const cause = registry ? `${registry.image}: ${registry.answer}` : finding;
+  const { cause: found, trouble } = outcome.verdict;
+  const cause =
+    found?.registry && trouble
+      ? `${found.registry.image}: ${registryAnswerOf(trouble, found, outcome).text}`
+      : found?.finding;
   const style = { size: scale.label, colour: noteColourOf(stage, outcome), isBold: true };
   const isShown = width >= ROOMY_FROM && stage.isStop && stage.place === 'nodes';
   return isShown && cause !== undefined && linesBox(cause, width - 6, style);

@@ -113,3 +113,18 @@ export function attemptsOf(pod: KeyedObject, { name }: Cause, result: Result): r
   const all = workNamed(ATTEMPTS[name], pod, messagesAbout(pod, result));
   return name === 'restart' ? all.slice(-1) : all;
 }
+
+/** The answers to the pulls of the image that a Pod waits for, and what the latest says. */
+export function registryAnswerOf(
+  pod: KeyedObject,
+  cause: Cause,
+  result: Result,
+): Readonly<{ hops: readonly HopEvent[]; text: string }> {
+  const { cluster, t } = result;
+  const hops = attemptsOf(pod, cause, result)
+    .filter((call) => call.kind === 'hop' && call.label.endsWith(`/${cause.registry?.container}`))
+    .flatMap(({ id }) => cluster.trace.answerOf(id) ?? [])
+    .filter(({ atUs }) => atUs <= cluster.us);
+  const isMissing = hops.at(-1)?.failure === 'missing-image';
+  return { hops, text: t(isMissing ? 'stage.missing' : 'replay.outcome.notPulled') };
+}

@@ -35,7 +35,7 @@ import { wrapCode } from '../parts/output.ts';
 import { linesBox } from '../parts/lines-box.ts';
 import { titleOf } from '../parts/title.ts';
 import { isCordoned } from './facts.ts';
-import { attemptsOf, workEventsOf } from './messages.ts';
+import { registryAnswerOf, workEventsOf } from './messages.ts';
 import { type Hop, namedWork, type Rules, type Stage, workOf } from './path.ts';
 import {
   blocksBox,
@@ -323,12 +323,12 @@ function closedNode(
 }
 
 function registryBox(outcome: Outcome, width: number, { label }: Scale): Box | undefined {
-  const { verdict, cluster, t } = outcome;
+  const { verdict, t } = outcome;
   const { cause, trouble } = verdict;
   if (cause?.registry === undefined || trouble === undefined) return undefined;
-  const answers = attemptsOf(trouble, cause, outcome).map(({ id }) => cluster.trace.answerOf(id));
-  const evidence = observedAll(answers.filter((one) => one && one.atUs <= cluster.us)) ?? verdict.evidence;
-  const [{ image, answer }, inner] = [cause.registry, width - 2 * PADDING];
+  const { hops, text: answer } = registryAnswerOf(trouble, cause, outcome);
+  const evidence = observedAll(hops) ?? verdict.evidence;
+  const [{ image }, inner] = [cause.registry, width - 2 * PADDING];
   const font = { size: image.length > lettersIn(inner, label) ? 13 : label, isMono: true, isBold: true };
   return column(
     {

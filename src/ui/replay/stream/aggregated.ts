@@ -90,7 +90,9 @@ function samplesOf(lines: readonly OutputLine[], cluster: Snapshot): readonly Sa
   const pods = new Map(cluster.index.list('pods').map(({ object }) => [object.metadata.name, object]));
   return lines.flatMap((line) => {
     const cells = line.text.split(/\s+/);
-    const values = [/^\d+m$/, /^\d+Mi$/].flatMap((pattern) => cells.find((cell) => pattern.test(cell)) ?? []);
+    const values = [/^\d+m$/, /^\d+Mi$/].flatMap(
+      (pattern) => cells.findLast((cell) => pattern.test(cell)) ?? [],
+    );
     const [pod] = cells.flatMap((cell) => pods.get(cell) ?? []);
     const nameIn = (width: number, size: number) =>
       pod ? fittedName(pod, width, size) : elide(cells[0] ?? '', lettersIn(width, size));

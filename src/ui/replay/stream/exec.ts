@@ -1,5 +1,6 @@
 /** exec, attach and cp, and the lines typed in their shells: a tunnel to a process in a container. */
 import type { Container } from '../../../kube/types/pod.ts';
+import { runtimeRowsOf } from '../../cluster-model/pods/stand-ins.ts';
 import { relaySectionsOf } from './sections.ts';
 import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import { resultsOf } from '../../../protocol/program-call.ts';
@@ -28,9 +29,7 @@ import { endedAtUs, failureShot, routeShots, type Stream } from './route-shots.t
 import { drawStage, roomsOf } from './stage.ts';
 
 const NAME_LETTERS_MAX = 14;
-/** The runtime's error ends like this, after the quoted name of the program. */
-const MISSING_PROGRAM =
-  /: (?:executable file not found in \$PATH|no such file or directory)(?:: unknown)?(?: \(.*\))?$/m;
+const SHELLS = new Set(['sh', 'ash', 'bash', 'dash']);
 
 type Use = 'exec' | 'shell' | 'typed' | 'attach' | 'copyIn' | 'copyOut';
 
@@ -63,7 +62,7 @@ function purposeOf({ exchange, call }: Stream, argv: readonly string[], prompt: 
   // The simulator sends a shell's line as a request of its own, without a subcommand.
   if (exchange.program.trim() === 'kubectl' && call.query.has('stdin')) return 'typed';
   if (call.attributes.subresource !== 'exec') return 'attach';
-  if (exchange.program === 'kubectl cp') return argv.includes('cf') ? 'copyOut' : 'copyIn';
+  if (exchange.program === 'kubectl cp') return argv[1] === 'cf' ? 'copyOut' : 'copyIn';
   return prompt === '' ? 'exec' : 'shell';
 }
 
@@ -86,9 +85,9 @@ function hasContainerStopped(stream: Stream): boolean {
 }
 
 function sessionOf(stream: Stream): Session {
-  const { call, pod, exchange, command, outcome } = stream;
+  const { call, pod, exchange, command, outcome, failure } = stream;
   const [argv, prompt] = [call.query.getAll('command'), shellPromptOf(command)];
-  const [use, output] = [purposeOf(stream, argv, prompt), exchange.output.map(({ text }) => text).join('\n')];
+  const use = purposeOf(stream, argv, prompt);
   const { containers, initContainers = [], ephemeralContainers = [] } = pod.spec;
   return {
     ...stream,
@@ -100,7 +99,7 @@ function sessionOf(stream: Stream): Session {
     ),
     program: baseName(use === 'typed' ? command.prompt.text : argv[0]),
     exitCode: String(resultsOf(exchange.run, 'remote-exit').at(-1)?.code ?? ''),
-    isMissing: outcome === 'failed' && MISSING_PROGRAM.test(output),
+    isMissing: failure === 'missing-program',
     hasStopped: (use === 'exec' || use === 'typed') && outcome === 'reached' && hasContainerStopped(stream),
   };
 }
@@ -111,13 +110,12 @@ function noteOf({ use, outcome, isMissing, exitCode, t }: Session): string {
   return t(use === 'typed' ? 'replay.stream.input' : 'replay.stream.newProcess');
 }
 
-/** The trace has no process list, so without a command this goes by the image's name. */
-function mainProgramOf(container: Container | undefined): string {
-  const { command = [], args = [], image } = container ?? {};
-  const [[first = '-'], name] = [[...command, ...args], programOf(image)];
+/** An image whose program the runtime does not know goes by its own name. */
+function mainProgramOf({ container, pod, cluster: { trace, us } }: Session): string {
+  const { name = '', command = [], args = [], image } = container ?? {};
+  const [first = '-'] = [...command, ...args];
   if (!first.startsWith('-')) return baseName(first);
-  if (/^(?:busybox|alpine)$/.test(name)) return 'sh';
-  return /^(?:ubuntu|debian|centos|fedora)$/.test(name) ? 'bash' : baseName(name);
+  return baseName(runtimeRowsOf(trace, us, pod, name).at(-1)?.imageProgram ?? programOf(image));
 }
 
 function processesOf(session: Session): readonly Process[] {
@@ -127,7 +125,7 @@ function processesOf(session: Session): readonly Process[] {
     !pod.spec.shareProcessNamespace &&
     !pod.spec.hostPID &&
     pod.spec.containers.some((one) => one === container);
-  const main = { name: mainProgramOf(container), note: isOwnNamespace ? 'PID 1' : t('replay.stream.main') };
+  const main = { name: mainProgramOf(session), note: isOwnNamespace ? 'PID 1' : t('replay.stream.main') };
   const isFailed = outcome === 'failed' || exitCode !== '';
   if (use === 'attach') return [{ ...main, isSubject: true, isFailed }];
   const shell =
@@ -239,8 +237,8 @@ function verbsOf(session: Session, isStart: boolean): readonly (string | false)[
 }
 
 /** The variable that a shell's script prints, or empty. */
-const echoedOf = (argv: readonly string[]): string =>
-  /^echo "?\$\{?(\w+)\}?"?$/.exec(argv.at(-1) ?? '')?.[1] ?? '';
+const echoedOf = ([shell, flag = '', script = '']: readonly string[]): string =>
+  (SHELLS.has(baseName(shell)) && /^-\w*c$/.test(flag) && /^echo "?\$\{?(\w+)\}?"?$/.exec(script)?.[1]) || '';
 
 /** A program that prints the environment, or a variable that is empty, shows what the record sets. */
 function recordOf(session: Session, terminal: Terminal): ShownRecord {

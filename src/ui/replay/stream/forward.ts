@@ -1,6 +1,7 @@
 /** Three ways to a Pod's port that avoid its Service: opening a port-forward, using one, and kube-apiserver's proxy. */
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Service } from '../../../kube/types/service.ts';
+import { subresourceOfLabel } from '../../trace/hop-path.ts';
 import { relaySectionsOf, type Section, sectionOf } from './sections.ts';
 import { observed, observedAll } from '../../../protocol/evidence.ts';
 import { resultOf, resultsOf } from '../../../protocol/program-call.ts';
@@ -174,7 +175,7 @@ function openerOf(
     hops.find(({ to }) => to === KUBECTL)?.exchange ??
     trace.hops.findLast(
       ({ id, from, subject, label }) =>
-        id < sent.id && from === KUBECTL && subject === key && label.endsWith('/portforward'),
+        id < sent.id && from === KUBECTL && subject === key && subresourceOfLabel(label) === 'portforward',
     )?.id;
   const action = trace
     .causesOf(request ?? 0)

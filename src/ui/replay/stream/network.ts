@@ -19,6 +19,7 @@ import { code, TONES } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { podId } from '../../shapes/things/pod.ts';
 import { cardOfPart } from '../../trace/hop-search.ts';
+import { connectionOf as tracedConnectionOf } from '../../trace/traffic/connection.ts';
 import { CLIENTS, isHandshake } from '../../trace/traffic/traffic-log.ts';
 import type { Command, Exchange } from '../command/command.ts';
 import { clusterAt } from '../parts/places.ts';
@@ -72,7 +73,7 @@ function entranceOf(
   cluster: Snapshot,
 ): Pick<Connection, 'address' | 'service' | 'isBalanced'> {
   const typed = resultsOf(run, 'network').map(({ host }) => host);
-  const sent = /→ (\S+)$/.exec(first?.label ?? '')?.[1] ?? typed[0] ?? '';
+  const sent = (first && tracedConnectionOf(cluster.trace, first).destination) || (typed[0] ?? '');
   const [host, port] = sent.split(':');
   const services = cluster.index.list<Service>('services');
   const balanced = services.find(({ object }) =>

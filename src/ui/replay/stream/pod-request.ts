@@ -66,7 +66,7 @@ function lookupOf(query: HopEvent, cluster: Snapshot): Lookup {
     evidence: allOf(observed(query, connection.answer), ...named),
     name,
     answer,
-    isFound: /^(?:\d|NOERROR)/.test(answer),
+    isFound: connection.answer?.verb === 'NOERROR',
     missing: isMissing ? { name: service, namespace } : undefined,
   };
 }

@@ -1,5 +1,6 @@
 /** What became of a request that kube-apiserver passed on to a Pod's kubelet. */
 import type { Pod } from '../../../kube/types/pod.ts';
+import type { NodeFailure } from '../../../protocol/node-failure.ts';
 import type { HopEvent, TraceEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { lastVersionOf } from '../../cluster-model/steps/subjects.ts';
@@ -25,6 +26,8 @@ export interface Relay {
   readonly runtimeCall: HopEvent | undefined;
   /** `refused` is the kubelet's own error, and `failed` is the runtime's. */
   readonly outcome: 'unreachable' | 'refused' | 'failed' | 'reached';
+  /** What that error means, if the kubelet or the runtime says. */
+  readonly failure: NodeFailure | undefined;
 }
 
 /** The hops that a hop led to, nearest first. */
@@ -58,6 +61,7 @@ export function relayOf(trace: TraceWindow, onward: HopEvent | undefined): Relay
     onward,
     runtimeCall: call,
     outcome: call ? answered : unanswered,
+    failure: (call ? trace.answerOf(call.id) : sent.find(({ failure }) => failure))?.failure,
   };
 }
 

@@ -203,10 +203,10 @@ export function routeShots(stream: Stream): readonly Shot[] {
   ];
 }
 
-function refusalOf({ call }: Stream): readonly [Named<'what'>, Named<'why'>] {
-  if (/previous terminated/.test(call.message)) return ['stream.noPrevious', 'stream.noPrevious'];
-  if (/waiting to start/.test(call.message)) return ['stream.notStarted', 'stream.notStarted'];
-  if (/container not found|sandbox/.test(call.message)) return ['stream.notRunning', 'stream.notRunning'];
+function refusalOf({ failure }: Stream): readonly [Named<'what'>, Named<'why'>] {
+  if (failure === 'no-previous') return ['stream.noPrevious', 'stream.noPrevious'];
+  if (failure === 'not-started') return ['stream.notStarted', 'stream.notStarted'];
+  if (failure === 'not-running') return ['stream.notRunning', 'stream.notRunning'];
   return ['stream.refused', 'stream.refused'];
 }
 

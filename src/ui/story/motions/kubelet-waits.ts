@@ -1,17 +1,14 @@
 /** What a kubelet waits for while a container runs. It decides nothing then, so the engine records no Reason. */
 import { controllerOf } from '../../../kube/api/owner-references.ts';
 import { isPodReady } from '../../../kube/pods/pod-status.ts';
-import { STAND_IN_LOG_PREFIX } from '../../../kube/support/stand-ins.ts';
 import type { Pod, Probe } from '../../../kube/types/pod.ts';
 import type { Entry, Reason } from '../../../protocol/reason.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
+import { isStandInAt } from '../../cluster-model/pods/stand-ins.ts';
 import { containersOf } from '../../trace/pod-containers.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import type { Episode } from '../episode.ts';
 import { keysOf } from './sender.ts';
-
-/** Of an unknown program, and of a network plugin's agent. */
-const NOTICES = [STAND_IN_LOG_PREFIX, '(Kube Orrery: this agent is not simulated'];
 
 const PROBE_LETTERS_MAX = 44;
 
@@ -58,9 +55,9 @@ function exitWaitOf(trace: TraceWindow, key: string, us: number): readonly Reaso
       const isInit = role === 'init';
       if (!status?.state?.running || status.restartCount || !(isInit || controllerOf(pod)?.kind === 'Job'))
         return [];
-      const lines = trace.logsOf(`${key}/${name}`, us).flatMap(({ text }) => text.trim().split('\n'));
-      if (lines.some((line) => NOTICES.some((notice) => line.startsWith(notice))))
+      if (isStandInAt(trace, us, pod, name))
         return waitOf(key, { name, value: image }, { stage: 'standIn', container: name });
+      const lines = trace.logsOf(`${key}/${name}`, us).flatMap(({ text }) => text.trim().split('\n'));
       const last = lines.findLast(Boolean);
       const params = { stage: 'init', container: name, message: last ? `log: ${last}` : '' };
       return isInit

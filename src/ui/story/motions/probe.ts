@@ -2,6 +2,7 @@
 
 import { isPodReady } from '../../../kube/pods/pod-status.ts';
 import type { Container, Pod } from '../../../kube/types/pod.ts';
+import { resourceOf } from '../../trace/request-resource.ts';
 import { stateOf } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { ContainerRow, ProbeRow } from '../../../protocol/view-state.ts';
@@ -58,7 +59,7 @@ function resultsOf({ trace, pod, writes: [{ event }], untilUs }: PodLife): reado
       from === kubelet &&
       atUs > event.atUs &&
       atUs <= untilUs &&
-      (subject === event.key || label.includes('/events')),
+      (subject === event.key || resourceOf(label) === 'events'),
   );
   for (const report of reports)
     for (const { name: container, probes = [] } of containersAt(trace, pod, report.atUs))

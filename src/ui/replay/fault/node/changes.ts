@@ -1,11 +1,11 @@
 /** What has happened to the open node and its Pods, read from their records. */
-import { conditionOf, isConditionTrue, isPodReady } from '../../../../kube/pods/pod-status.ts';
+import { conditionOf, isConditionTrue, isPodReady, isRejected } from '../../../../kube/pods/pod-status.ts';
 import { appOf } from '../../../../kube/relations/app.ts';
 import type { Lease, Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { type Change, changesOf, matching } from '../node-reactions.ts';
-import { isNewPod, isRejected, restartsOf } from '../pods.ts';
+import { isNewPod, restartsOf } from '../pods.ts';
 import type { Site } from './site.ts';
 import { nodeKeyOf } from './stage.ts';
 
