@@ -22,8 +22,6 @@ type Rule = (touched: Touched, moment: Moment, isBlocked: boolean) => boolean;
 const POD_SYNC_IN_US = 92 * SECOND_IN_US;
 /** With more retries than this, a Job's back-off outlasts the horizon. */
 const JOB_RETRIES_MAX = 3;
-/** metrics-server is there, but has not measured the Pods yet. */
-const NO_READING_YET = /no metrics returned|did not receive metrics/;
 
 const isWorkloadDue: Rule = ({ object }, moment, isBlocked) => {
   const { minReadySeconds } = object['spec'] as { readonly minReadySeconds?: number };
@@ -56,7 +54,12 @@ const isReadingDue: Rule = ({ object, writes: [first] }, moment) => {
   );
   // It reads no metric in a sync in which it applies its bounds.
   if (active === undefined) return isMoving(moment);
-  return active.status === 'False' && NO_READING_YET.test(active.message ?? '');
+  const latest = moment.trace
+    .eventsBetween(first.event.atUs, moment.us)
+    .flatMap((event) => [...(event.reasons ?? []), ...(event.kind === 'hop' ? [event] : [])])
+    .findLast(({ reason }) => reason?.subject === first.key);
+  // metrics-server is there, but has not measured the Pods yet.
+  return active.status === 'False' && latest?.reason?.params?.['stage'] === 'unmeasured';
 };
 
 /** The story shows a mounted file only if the change is its one write. */

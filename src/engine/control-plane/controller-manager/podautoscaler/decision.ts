@@ -22,6 +22,8 @@ export interface Decision {
   readonly conditions: readonly ConditionSpec[];
   readonly complaints: readonly ReasonAndMessage[];
   readonly history: History;
+  /** It could not be computed, because a metric has no reading yet. */
+  readonly isUnmeasured?: true;
   /** The metric that asks for the most replicas, before limits and stabilization. */
   readonly leading?: { readonly index: number; readonly replicas: number };
 }
@@ -116,6 +118,7 @@ export function decideByMetrics(
       ...plain(history, { replicas: undefined, rescale: undefined }),
       metrics,
       conditions: [unable(first)],
+      ...(first.isUnmeasured && { isUnmeasured: true }),
       complaints: [...complaints, { reason: 'FailedComputeMetricsReplicas', message }],
     };
   }

@@ -114,7 +114,8 @@ export function readResource(
   const error = apiError(answer, 'pods.metrics.k8s.io');
   if (error !== undefined) return { error: `unable to fetch metrics from resource metrics API: ${error}` };
   const items = itemsOf<ResourceItem>(answer);
-  if (items.length === 0) return { error: 'no metrics returned from resource metrics API' };
+  if (items.length === 0)
+    return { error: 'no metrics returned from resource metrics API', isUnmeasured: true };
   const metrics = new Map<string, PodMetric>();
   for (const item of items) {
     const value = usageOf(item, name, container);
@@ -145,7 +146,7 @@ function customItems(answer: Answer): readonly CustomItem[] | Failure {
 export function readPods(answer: Answer): PodMetrics | Failure {
   const items = customItems(answer);
   if ('error' in items) return items;
-  if (items.length === 0) return { error: 'no metrics returned from custom metrics API' };
+  if (items.length === 0) return { error: 'no metrics returned from custom metrics API', isUnmeasured: true };
   return new Map(
     items.map(({ describedObject, timestamp = '', windowSeconds, value }) => [
       describedObject?.name ?? '',
@@ -176,7 +177,8 @@ export function readExternal(answer: Answer): bigint | Failure {
   const error = apiError(answer, `${name}.${EXTERNAL}`);
   if (error !== undefined) return { error: `unable to fetch metrics from external metrics API: ${error}` };
   const items = itemsOf<CustomItem>(answer);
-  if (items.length === 0) return { error: 'no metrics returned from external metrics API' };
+  if (items.length === 0)
+    return { error: 'no metrics returned from external metrics API', isUnmeasured: true };
   let total = 0n;
   for (const { value } of items) total += milliOf(value);
   return total > MAX_INT64 ? MAX_INT64 : total;

@@ -39,8 +39,8 @@ const milliOf = (text = '0') => scaledInt64(parseQuantity(text), -3);
 const milliText = (amount: bigint, format: 'DecimalSI' | 'BinarySI' = 'DecimalSI') =>
   quantityText({ amount, scale: -3, format, text: '' });
 
-function failed(reason: string, prefix: string, { error }: Failure): MetricError {
-  return { reason, prefix, error };
+function failed(reason: string, prefix: string, failure: Failure): MetricError {
+  return { ...failure, reason, prefix };
 }
 
 type Field = 'resource' | 'containerResource' | 'pods' | 'object' | 'external';
@@ -70,7 +70,8 @@ function resourceProposal(
   { name = '', container = '', target = {} }: MetricSource,
   reading: PodMetrics | Failure,
 ): Proposal | Failure {
-  if ('error' in reading) return { error: `unable to get metrics for resource ${name}: ${reading.error}` };
+  if ('error' in reading)
+    return { ...reading, error: `unable to get metrics for resource ${name}: ${reading.error}` };
   const { averageValue, averageUtilization = 0 } = target;
   return averageValue === undefined
     ? replicasByUtilization(subject, reading, name, container, averageUtilization)
@@ -80,10 +81,10 @@ function resourceProposal(
 function resourceTrouble(
   field: ResourceField,
   { name, container, target }: MetricSource,
-  { error }: Failure,
+  failure: Failure,
 ): MetricError {
   const what = target?.averageValue === undefined ? 'utilization' : 'usage';
-  const why = { error: `failed to get ${name} ${what}: ${error}` };
+  const why = { ...failure, error: `failed to get ${name} ${what}: ${failure.error}` };
   return field === 'resource'
     ? failed('FailedGetResourceMetric', `failed to get ${name} resource metric value`, why)
     : failed('FailedGetContainerResourceMetric', `failed to get ${container} container metric value`, why);
@@ -123,7 +124,7 @@ function byPods(
   const { name = '' } = source.metric ?? {};
   const outcome =
     'error' in reading
-      ? { error: `unable to get metric ${name}: ${reading.error}` }
+      ? { ...reading, error: `unable to get metric ${name}: ${reading.error}` }
       : replicasByAverage(subject, reading, false, milliOf(source.target?.averageValue));
   if ('error' in outcome) return failed('FailedGetPodsMetric', 'failed to get pods metric value', outcome);
   const { replicas, usage } = outcome;
@@ -183,7 +184,7 @@ function byExternal(
   const outcome =
     typeof reading === 'bigint'
       ? byAmount(subject, source, reading)
-      : { error: `unable to get external metric ${namespace}/${name}/${dump}: ${reading.error}` };
+      : { ...reading, error: `unable to get external metric ${namespace}/${name}/${dump}: ${reading.error}` };
   if ('error' in outcome) {
     const what =
       source.target?.averageValue === undefined ? `external metric ${name}` : `${name} external metric`;

@@ -17,13 +17,13 @@ const textOf = ({ averageUtilization, averageValue, value = averageValue }: Metr
 
 export function reasonOf(
   hpa: Autoscaler,
-  { replicas, complaints, leading, metrics }: Decision,
+  { replicas, complaints, leading, metrics, isUnmeasured }: Decision,
   current: number,
 ): Reason {
   const { target, name, metric = { name } } = sourceOf(hpa.spec.metrics?.[leading?.index ?? 0]);
   if (replicas === undefined)
     return listReason('metrics', hpa, [{ name: metric.name ?? '', value: textOf(target) }], [], {
-      params: { message: complaints[0]?.message ?? '' },
+      params: { message: complaints[0]?.message ?? '', ...(isUnmeasured && { stage: 'unmeasured' }) },
     });
   if (leading === undefined) return amountReason('bounds', hpa, replicas, current);
   const reading = sourceOf(metrics?.[leading.index]).current;

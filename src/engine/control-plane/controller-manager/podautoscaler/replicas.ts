@@ -36,6 +36,7 @@ interface Measure extends Omit<Proposal, 'replicas'> {
 const NO_PODS: Failure = { error: 'no pods returned by selector while calculating replica count' };
 const NOTHING_READ: Failure = {
   error: 'did not receive metrics for targeted pods (pods might be unready)',
+  isUnmeasured: true,
 };
 
 /** How usage is measured for a target. */
@@ -128,7 +129,7 @@ function utilizationOf(
     requested += request;
     count += 1n;
   }
-  if (requested === 0n) return { error: 'no metrics returned matched known pods' };
+  if (requested === 0n) return { error: 'no metrics returned matched known pods', isUnmeasured: true };
   const utilization = toInt32(Number((used * 100n) / requested));
   return { ratio: utilization / target, utilization, usage: used / count };
 }

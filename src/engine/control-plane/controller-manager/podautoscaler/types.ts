@@ -42,6 +42,8 @@ export interface Settings {
 /** Something that could not be computed, in upstream's words. */
 export interface Failure {
   readonly error: string;
+  /** The metrics API has answered, but has no reading yet. */
+  readonly isUnmeasured?: true;
 }
 
 /** What an autoscaler wanted or did at some time; `atUs` is virtual time. */
