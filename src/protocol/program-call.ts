@@ -29,8 +29,13 @@ export type ProgramResult =
     }
   /** `name` is a flag, or `TYPE` if the command needs nothing after that. */
   | { readonly kind: 'missing-argument'; readonly name?: string }
-  /** A resource type, a kind of this API version, or an API group that the server does not have. */
-  | { readonly kind: 'unknown-kind'; readonly name: string; readonly version?: string }
+  /** A resource type, a kind of this API version, or an API group that the server does not have. `object` names the document that has the kind. */
+  | {
+      readonly kind: 'unknown-kind';
+      readonly name: string;
+      readonly version?: string;
+      readonly object?: string;
+    }
   | { readonly kind: 'missing-field'; readonly name: string }
   /** `address` is empty if the error names none. */
   | { readonly kind: 'no-connection'; readonly failure: ConnectionFailure; readonly address: string }
@@ -100,6 +105,8 @@ export type ProgramUpdate = Partial<
 export interface Piece {
   readonly by: number;
   readonly length: number;
+  /** A client's warning or remark on stderr, which is no error even if the client fails later. */
+  readonly isNotice?: true;
 }
 
 export interface OutputReport {

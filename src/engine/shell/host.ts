@@ -103,6 +103,8 @@ export interface Output {
   readonly isForPid1?: true;
   /** The observer's id for the command that printed it. */
   readonly by?: number;
+  /** For the observer: a warning or a remark, and no error. */
+  readonly isNotice?: true;
 }
 
 export interface ExternalCall {

@@ -1,7 +1,7 @@
 /** `--record`: writes the command line into each object that it changes. Models cli-runtime record_flags.go. */
 import { isObject } from '../../../kube/json/value.ts';
 import { type CommandLine, isOn } from './command-line.ts';
-import { ask, JSON_ONLY, MERGE_PATCH, print } from './script.ts';
+import { ask, JSON_ONLY, MERGE_PATCH, printNotice } from './script.ts';
 import { codeOf } from './status-text.ts';
 import type { CommandRequest, Script } from './types.ts';
 
@@ -24,7 +24,7 @@ const needsSecondRequest = ({ path, body }: CommandRequest) => !isObject(body) |
 
 export function* withChangeCause(line: CommandLine, script: Script): Script {
   if (line.flags.has('record'))
-    yield* print('Flag --record has been deprecated, --record will be removed in the future', 'stderr');
+    yield* printNotice('Flag --record has been deprecated, --record will be removed in the future');
   if (!isOn(line, 'record')) return yield* script;
   let step = script.next();
   while (!step.done) {

@@ -16,7 +16,7 @@ import { withRequestFields } from './impersonation.ts';
 import { fieldOf } from './kubeconfig.ts';
 import { readLocalFile } from './local-files.ts';
 import { missingFile, raise } from './results.ts';
-import { fail, print } from './script.ts';
+import { fail, printNotice } from './script.ts';
 import type { KubeconfigContext, KubeconfigEntry, Script, Shell } from './types.ts';
 
 const CERTIFICATE_NOTE =
@@ -164,7 +164,7 @@ export function* authenticated(
     (token ? undefined : certificateError(shell, certificate));
   if (error !== undefined) return yield* failingToConnect(script, error);
   if (!token && certificate === access.adminCertificate) return yield* script;
-  if (token && certificate) yield* print(CERTIFICATE_NOTE, 'stderr');
+  if (token && certificate) yield* printNotice(CERTIFICATE_NOTE);
   const credential = token ? `Bearer ${token}` : certificate;
   let step = script.next();
   while (!step.done) step = script.next(yield withRequestFields(step.value, { credential }));

@@ -42,6 +42,11 @@ export function* print(text: string, stream: 'stdout' | 'stderr' = 'stdout'): St
   if (text !== '') yield { do: 'print', stream, text: text.endsWith('\n') ? text.slice(0, -1) : text };
 }
 
+/** Prints a warning or a remark on stderr. */
+export function* printNotice(text: string): Step<void> {
+  if (text !== '') yield { do: 'print', stream: 'stderr', text: text.replace(/\n$/, ''), isNotice: true };
+}
+
 /** Prints text as it is, without adding a newline. */
 export function* printExact(text: string, stream: 'stdout' | 'stderr' = 'stdout'): Step<void> {
   if (text !== '') yield { do: 'print', stream, text, isExact: true };

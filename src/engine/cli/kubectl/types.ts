@@ -212,6 +212,8 @@ export type Yield =
       readonly isExact?: true;
       /** kubectl goes on, but ends with exit code 1. */
       readonly isFailure?: true;
+      /** See `Piece.isNotice`. */
+      readonly isNotice?: true;
     }
   /** Tells the page what the program is doing. It leaves no event in the trace. */
   | { readonly do: 'report'; readonly update: ProgramUpdate }

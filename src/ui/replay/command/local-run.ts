@@ -2,7 +2,7 @@
 import type { Printed } from './printed.ts';
 import { NO_RUN, type Run } from './runs.ts';
 
-const isClient = ({ command }: Run): boolean => /^(?:kubectl|helm)(?: |$)/.test(command);
+export const isClient = ({ command }: Run): boolean => /^(?:kubectl|helm)(?: |$)/.test(command);
 
 /** These only lead to another program. A login runs `:` to test its connection. */
 const isWrapper = ({ command }: Run): boolean => command === 'ssh' || command === 'sudo' || command === ':';

@@ -27,7 +27,11 @@ export function outputPanel(
     lines.length < rowsMax && lines.every((line) => line.text.length <= lettersIn(width, size));
   const size = [16, 15, 14].find(fits) ?? (lines.length === 1 ? 14 : 13);
   const rowsOf = ({ text: content, isError }: OutputLine) => {
-    const style = { size, isMono: true, colour: isError && /^error/i.test(content) ? inkOf(TONES.bad) : INK };
+    const style = {
+      size,
+      isMono: true,
+      colour: isError && verdict.kind !== 'succeeded' ? inkOf(TONES.bad) : INK,
+    };
     return wrapCode(content, style, width, 2).map((part) => text(clipText(part, style, width + 0.02), style));
   };
   const isShort = lines.every((line) => line.text.length <= 2 * lettersIn(width, size));

@@ -1,8 +1,13 @@
 /** Finds the part of a command that failed, although another part was written. */
-import { type Cited, observed } from '../../../protocol/evidence.ts';
+import { type Cited, observed, observedAll } from '../../../protocol/evidence.ts';
+import { resultOf, resultsOf } from '../../../protocol/program-call.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { Command } from '../command/command.ts';
+import { isClient } from '../command/local-run.ts';
+import { isNotice } from '../command/notice.ts';
+import type { Printed } from '../command/printed.ts';
+import type { Run } from '../command/runs.ts';
 import { linesOf } from '../parts/output.ts';
 
 export interface Refusal {
@@ -16,24 +21,26 @@ export interface Refusal {
     Readonly<{ key: string; kind: string; name: string; isSent: boolean }>)[];
 }
 
-const ERROR = /^error\b/i;
-/** A document of an unknown kind is never sent, so only the output names it. */
-const UNKNOWN_KIND = /for name: "([^"]*)".*no matches for kind "([^"]*)"/;
+const isError = (event: Printed): boolean =>
+  event.stream === 'stderr' && !event.isHarmless && !isNotice(event);
+
+const isErrorOf = ({ id }: Run, event: Printed): boolean =>
+  isError(event) && event.programs?.pieces.some(({ by }) => by === id) === true;
 
 /** The rejections that the client reported, and that no retry made up for. */
 function rejectionsOf({ exchanges }: Command): readonly Call[] {
   const all = exchanges.flatMap(({ allCalls }) => allCalls);
-  const isRetried = ({ request }: Call) =>
+  const isRetried = ({ request, attributes }: Call) =>
     all.some(
       ({ request: { id, verb, label, subject }, code }) =>
         id > request.id &&
         code > 0 &&
         code < 400 &&
         [verb, label, subject].join() === [request.verb, request.label, request.subject].join() &&
-        (verb !== 'POST' || label.includes('/eviction')),
+        (verb !== 'POST' || attributes.subresource === 'eviction'),
     );
   return exchanges
-    .filter(({ kind, output }) => kind === 'rejected' && linesOf(output).some(({ isError }) => isError))
+    .filter(({ kind, output }) => kind === 'rejected' && output.some(isError))
     .flatMap(({ calls }) => calls)
     .filter((call) => call.code >= 400 && !isRetried(call));
 }
@@ -54,16 +61,25 @@ function objectOf({
   };
 }
 
-export function refusalOf(command: Command): Refusal | undefined {
-  const errors = command.output.flatMap((event) =>
-    linesOf([event]).flatMap(({ text, isError }) => (isError ? { text, atUs: event.atUs, event } : [])),
+/** A document of an unknown kind is never sent, so only its client's report names it. */
+function unknownObjectsOf(run: Run, { output }: Command): Refusal['objects'] {
+  const evidence = observedAll(output.filter((event) => isErrorOf(run, event)));
+  return resultsOf(run, 'unknown-kind').flatMap(({ name: kind, object: name }) =>
+    name === undefined || evidence === undefined ? [] : { key: '', kind, name, isSent: false, evidence },
   );
+}
+
+/** Chooses the line that is quoted, and leaves out the start of one that would bury its cause. */
+function quoteOf(errors: readonly Printed[]): string {
+  const lines = linesOf(errors).map(({ text }) => text);
+  const line = lines.find((text) => /^error\b/i.test(text)) ?? lines.at(-1) ?? '';
+  return line.slice(Math.max(0, line.indexOf('no matches for kind')));
+}
+
+export function refusalOf(command: Command): Refusal | undefined {
+  const { runs, output } = command;
   const rejections = rejectionsOf(command);
-  const unknown = errors.flatMap(({ text, event }) => {
-    const [, name = '', kind] = UNKNOWN_KIND.exec(text) ?? [];
-    return kind === undefined ? [] : { key: '', kind, name, isSent: false, evidence: observed(event) };
-  });
-  const named = [...rejections.map(objectOf), ...unknown];
+  const named = [...rejections.map(objectOf), ...runs.flatMap((run) => unknownObjectsOf(run, command))];
   const objects = [...new Map(named.map((one) => [`${one.kind}/${one.name}`, one])).values()];
   const [rejected] = rejections;
   if (rejected) {
@@ -71,14 +87,15 @@ export function refusalOf(command: Command): Refusal | undefined {
     return { code, request, message, atUs: request.atUs, objects };
   }
   // A pipe or a later command hides the exit code. Ctrl-C is no failure.
-  const error = errors.find(({ text }) => ERROR.test(text) || UNKNOWN_KIND.test(text));
+  const failed = runs.find(
+    (run) =>
+      isClient(run) &&
+      run.hasFailed &&
+      !resultOf(run, 'remote-exit') &&
+      output.some((event) => isErrorOf(run, event)),
+  );
   const { text: exit = '0', atUs: exitUs = 0 } = command.exit ?? {};
-  if (exit === '130' || (exit === '0' && error === undefined)) return undefined;
-  const { text: message = '', atUs = exitUs } = error ?? errors.at(-1) ?? {};
-  return {
-    code: 0,
-    message: message.slice(Math.max(0, message.indexOf('no matches for kind'))),
-    atUs,
-    objects,
-  };
+  if (exit === '130' || (exit === '0' && failed === undefined)) return undefined;
+  const errors = output.filter((event) => (failed ? isErrorOf(failed, event) : isError(event)));
+  return { code: 0, message: quoteOf(errors), atUs: errors.at(-1)?.atUs ?? exitUs, objects };
 }

@@ -12,6 +12,7 @@ import type { Writes } from '../writes/causal-groups.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { isApiRequest, isWatchEvent, nearestCause, type Write } from '../../cluster-model/objects/writes.ts';
 import type { Shot } from '../poses/motion.ts';
+import { isSentByHelm } from './terminal.ts';
 
 /** By ServiceAccount. */
 const CONTROLLED_KINDS: Readonly<Record<string, string>> = lookupTable({
@@ -75,7 +76,7 @@ export function senderOf(
   const { from: part } = write.request;
   const place = placeOf(part);
   if (place !== 'controllers') {
-    const name = write.isOwn && /^helm$/i.test(write.event.manager) ? 'Helm' : partName(part);
+    const name = write.isOwn && isSentByHelm(write) ? 'Helm' : partName(part);
     return {
       actor: t('stage.program', { name }),
       opens: place === 'client' ? { client: { name, part } } : {},
@@ -83,7 +84,7 @@ export function senderOf(
   }
   const account = controllerOf(write);
   // In a real cluster, the provisioner is a Pod.
-  const host = account.startsWith('local-path') && { name: 'local-path-provisioner' };
+  const host = account === 'local-path-provisioner-service-account' && { name: 'local-path-provisioner' };
   const [kind, code] = [CONTROLLED_KINDS[account], `stage.account.${account}`];
   const name = t.has(code) ? t.say({ code }) : kind ? t('stage.controller', { kind }) : account;
   const title = t.has(code) ? name.charAt(0).toUpperCase() + name.slice(1) : name;

@@ -24,6 +24,10 @@ export function commandOf(trace: TraceWindow, { request, isOwn }: Write): string
 export const programOf = ({ request: { programs } }: Write): ProgramCall | undefined =>
   programs?.calls.find(({ id }) => id === programs.by);
 
+/** A real client reports no program, and is known only by its field manager. */
+export const isSentByHelm = (write: Write): boolean =>
+  (programOf(write)?.command.split(' ')[0] ?? write.event.manager.toLowerCase()) === 'helm';
+
 /** A line belongs to the command's latest write. Undefined if these writes have none. */
 export function terminalOf(
   { trace, action, writes: all }: Episode,
@@ -39,18 +43,19 @@ export function terminalOf(
     commandsIn(trace.logsOf(prompt.source, trace.frontierUs)).find((one) => one.prompt.id === prompt.id) ??
     {};
   const own = all.filter(({ isOwn }) => isOwn);
-  const lines = output.flatMap(({ text, atUs, stream }) => {
+  const lines = output.flatMap(({ text, atUs, stream, programs }) => {
     const write = own.findLast(({ request }) => request.atUs < atUs);
     if (!write || !writes.includes(write) || atUs - write.event.atUs > REPORT_WITHIN_IN_US) return [];
     const { name = '' } = write.object.metadata;
+    const isNotice = programs?.pieces.at(-1)?.isNotice === true;
     const colourOf = (line: string) => (line.includes(name) ? cluster.colourOf(write.object) : undefined);
     return text
       .split('\n')
       .filter((line) => line.trim() !== '')
       .map((line) => ({
         text: line,
-        colour: stream === 'stderr' ? TONES[line.startsWith('Warning') ? 'warning' : 'bad'] : colourOf(line),
-        isDecisive: DECISIVE.test(line) || (stream === 'stderr' && !line.startsWith('Warning')),
+        colour: stream === 'stderr' ? TONES[isNotice ? 'warning' : 'bad'] : colourOf(line),
+        isDecisive: DECISIVE.test(line) || (stream === 'stderr' && !isNotice),
       }));
   });
   const command = prompt.text.replace(/(<<.*)\n[^]*/, '$1').replace(/^(?:kubectl|helm) /, '');

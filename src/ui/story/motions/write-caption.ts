@@ -1,7 +1,7 @@
 /** Chooses the words for a group of writes. Any kind gets a caption, and known relations get a better reason. */
 import { lookupTable } from '../../../base/lookup.ts';
 import { jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
-import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
+import { isPodTerminal, isRejected } from '../../../kube/pods/pod-status.ts';
 import { claimKeysOf } from '../../../kube/pods/volumes.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import { releaseIdOf } from '../../../kube/relations/helm-releases.ts';
@@ -16,7 +16,7 @@ import { publishesUnready } from '../poses/endpoints-reason.ts';
 import { areMany } from '../poses/records.ts';
 import { isTokenSecret } from '../poses/summaries.ts';
 import type { Writes } from '../writes/causal-groups.ts';
-import { readyAddressesOf, isRejected, isRestart } from '../../cluster-model/objects/effect.ts';
+import { readyAddressesOf, isRestart } from '../../cluster-model/objects/effect.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
@@ -31,6 +31,7 @@ import {
   statusField,
 } from '../poses/fields.ts';
 import { nameOf } from '../poses/names.ts';
+import { isSentByHelm } from './terminal.ts';
 import { waitingClaimsOf } from './waiting-claims.ts';
 import { isHook } from '../writes/hooks.ts';
 import { accountOf, isAbandoned, keysOf, placeOf, verbOf } from './sender.ts';
@@ -355,9 +356,9 @@ const failWording = (write: Write): Wording =>
 
 /** `fields` are those that the first record shows. */
 export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Snapshot): Wording {
-  const [{ effect, request, object, event }] = writes;
+  const [{ effect, request, object }] = writes;
   const place = placeOf(request.from);
-  if (keysOf(writes).every(isReleaseSecretKey) && /^helm$/i.test(event.manager))
+  if (keysOf(writes).every(isReleaseSecretKey) && isSentByHelm(writes[0]))
     return releaseWording(writes.at(-1) as Write, cluster);
   switch (effect) {
     case 'create':

@@ -1,4 +1,7 @@
 /** Groups sibling writes, without ever putting an effect before its cause. */
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { conditionOf } from '../../../kube/pods/pod-status.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { isRestart } from '../../cluster-model/objects/effect.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
@@ -12,6 +15,16 @@ const SAME_DECISION_IN_US = 2_000_000;
 /** A Pod that waits out its grace period stops long after the others. */
 const SAME_STOP_IN_US = 10_000_000;
 
+const GARBAGE_COLLECTOR = 'system:serviceaccount:kube-system:generic-garbage-collector';
+const POD_COLLECTOR = 'system:serviceaccount:kube-system:pod-garbage-collector';
+const NAMESPACE_CONTROLLER = 'system:serviceaccount:kube-system:namespace-controller';
+
+/** A Pod has it as its phase, and a Job as a condition. */
+function hasFailed(object: KubeObject): boolean {
+  const { status } = object as Pod;
+  return status?.phase === 'Failed' || conditionOf(status, 'Failed') !== undefined;
+}
+
 /** Reports belong together however long they take. */
 function gapMaxOf({ request, effect }: Write): number {
   if (request.from.startsWith('kubelet/')) return effect === 'remove' ? SAME_STOP_IN_US : Infinity;
@@ -21,7 +34,7 @@ function gapMaxOf({ request, effect }: Write): number {
 /** One request marks one object and removes another, and the Pod garbage collector first reports a Pod as failed. */
 function isJointDeletion({ isOwn, user, object, request, effect }: Write): boolean {
   if (isOwn) return request.verb === 'DELETE';
-  return object.kind === 'Pod' && user.endsWith('-garbage-collector') && effect !== 'update';
+  return object.kind === 'Pod' && [GARBAGE_COLLECTOR, POD_COLLECTOR].includes(user) && effect !== 'update';
 }
 
 /** Equal for writes that one sentence describes. */
@@ -42,7 +55,7 @@ export function likenessOf(write: Write): string {
     release,
     isOwn && effect === 'create' && isHook(object),
     isRestart(write),
-    effect === 'finish' && JSON.stringify(object['status']).includes('"Failed"'),
+    effect === 'finish' && hasFailed(object),
   ].join();
 }
 
@@ -71,9 +84,9 @@ export function withJointSweeps(groups: readonly Writes[]): readonly Writes[] {
       ({ effect, user, object }) =>
         effect === 'remove' &&
         object.kind !== 'Namespace' &&
-        /:(?:namespace-controller|generic-garbage-collector)$/.test(user),
+        [NAMESPACE_CONTROLLER, GARBAGE_COLLECTOR].includes(user),
     );
-  if (!groups.some(([{ user }]) => user.endsWith(':namespace-controller'))) return groups;
+  if (!groups.some(([{ user }]) => user === NAMESPACE_CONTROLLER)) return groups;
   const joined: Writes[] = [];
   for (const group of groups)
     joined.push(isSweep(group) && isSweep(joined.at(-1)) ? [...(joined.pop() as Writes), ...group] : group);

@@ -6,7 +6,7 @@ import { LAST_APPLIED } from '../last-applied.ts';
 import { dryRunOf, formatOf, printResult, printObjects } from '../output.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
 import { extraArgument, missingArgument } from '../results.ts';
-import { ask, isDown, learnKinds, endWithErrors, fail, JSON_ONLY, print } from '../script.ts';
+import { ask, endWithErrors, fail, isDown, JSON_ONLY, learnKinds, printNotice } from '../script.ts';
 import { bodyOf, codeOf, failureOf, type Problem, problemOf } from '../status-text.ts';
 import type { Answer, Script, Shell, Step } from '../types.ts';
 import { applyServerSide, serverSideError } from './apply-server-side.ts';
@@ -85,9 +85,8 @@ function* updateOne(
   namespace: string,
 ): Step<Result> {
   if (live.metadata.annotations?.[LAST_APPLIED] === undefined)
-    yield* print(
+    yield* printNotice(
       `Warning: resource ${item.resource.plural}/${wanted.metadata.name ?? ''} is missing the ${LAST_APPLIED} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.`,
-      'stderr',
     );
   const patch = patchFor(live, wanted);
   if (typeof patch === 'string') return { problem: patch };
@@ -175,10 +174,7 @@ export function* apply(line: CommandLine, shell: Shell): Script {
     objects.push(applied.object);
     const { name, deletionTimestamp } = applied.object.metadata;
     if (applied.done !== 'created' && deletionTimestamp)
-      yield* print(
-        `Warning: Detected changes to resource ${name} which is currently being deleted.`,
-        'stderr',
-      );
+      yield* printNotice(`Warning: Detected changes to resource ${name} which is currently being deleted.`);
     if (tells) yield* printResult(line, item.resource, applied.object, applied.done);
   }
   const problems = [...errors, ...failed];

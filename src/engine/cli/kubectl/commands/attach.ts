@@ -7,7 +7,7 @@ import { isOn, type CommandLine } from '../command-line.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
 import { runRemotely } from '../remote-command.ts';
 import { missingArgument } from '../results.ts';
-import { discover, fail, followStream, JSON_OR_ANY, print, printExact } from '../script.ts';
+import { discover, fail, followStream, JSON_OR_ANY, print, printExact, printNotice } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import { enterClient } from '../terminal/client-prompt.ts';
 import type { AfterDetachOptions, CommandRequest, Script, Shell, Step } from '../types.ts';
@@ -67,7 +67,7 @@ function* showSession(
 function* welcome(container: string, lacksTty: boolean): Step<void> {
   if (lacksTty)
     yield* print(`error: Unable to use a TTY - container ${container} did not allocate one`, 'stderr');
-  yield* print(WELCOME, 'stderr');
+  yield* printNotice(WELCOME);
 }
 
 const specOf = ({ pod: { spec }, container }: Place): Partial<Container> =>

@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { pathOf, subjectOf, type Target, targetOf, targetsOf } from '../resource-args.ts';
 import { raise } from '../results.ts';
-import { ask, JSON_ONLY, print } from '../script.ts';
+import { ask, JSON_ONLY, printNotice } from '../script.ts';
 import { bodyOf, failureOf } from '../status-text.ts';
 import type { CommandRequest, Step } from '../types.ts';
 import { PODS, podsOfObject } from './pods-of-object.ts';
@@ -72,7 +72,7 @@ export function* attachableContainer(
     };
   const container = named === '' ? (containers[0]?.name ?? '') : named;
   if (named === '' && all.length > 1 && !isOn(line, 'quiet'))
-    yield* print(`Defaulted container "${container}" out of: ${shown}`, 'stderr');
+    yield* printNotice(`Defaulted container "${container}" out of: ${shown}`);
   return { container };
 }
 

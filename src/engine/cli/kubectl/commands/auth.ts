@@ -7,7 +7,7 @@ import type { KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { formatOf, printObjects } from '../output.ts';
 import { missingArgument } from '../results.ts';
-import { ask, discover, fail, print, TYPED } from '../script.ts';
+import { ask, discover, fail, print, printNotice, TYPED } from '../script.ts';
 import { bodyOf, codeOf, failureOf } from '../status-text.ts';
 import type { Answer, Script, Shell, Step } from '../types.ts';
 
@@ -106,7 +106,7 @@ function* listRules(line: CommandLine): Script {
     };
   }>(answer);
   if (status.incomplete)
-    yield* print(`Warning: the list may be incomplete: ${status.evaluationError ?? ''}`, 'stderr');
+    yield* printNotice(`Warning: the list may be incomplete: ${status.evaluationError ?? ''}`);
   const rows = ruleRows([...(status.resourceRules ?? []), ...(status.nonResourceRules ?? [])]);
   const header = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'];
   yield* print(alignColumns(isOn(line, 'no-headers') ? rows : [header, ...rows]));
@@ -140,7 +140,7 @@ export function* canI(line: CommandLine, shell: Shell): Script {
   const { spec, warnings } = what.startsWith('/')
     ? urlQuestion(verb, what)
     : resourceQuestion(line, verb, what);
-  for (const warning of warnings) yield* print(`Warning: ${warning}\n\n`, 'stderr');
+  for (const warning of warnings) yield* printNotice(`Warning: ${warning}\n\n`);
   const answer = yield* review(AUTHORIZATION, 'SelfSubjectAccessReview', spec);
   const failure = reviewFailure(answer);
   if (failure !== undefined) return yield* fail(failure);

@@ -6,7 +6,7 @@ import { valueOfFlag, type CommandLine } from '../command-line.ts';
 import { type Found, visitObjects } from '../objects.ts';
 import { dryRunOf } from '../output.ts';
 import { missingArgument } from '../results.ts';
-import { endWithErrors, fail, print } from '../script.ts';
+import { endWithErrors, fail, printNotice } from '../script.ts';
 import type { Script, Shell, Step } from '../types.ts';
 import { postObject } from './post.ts';
 
@@ -90,9 +90,8 @@ function* autoscaleOne(
 /** kubectl autoscale deployment NAME --min=1 --max=5 --cpu=80%. */
 export function* autoscale(line: CommandLine, shell: Shell): Script {
   if (line.flags.has('cpu-percent'))
-    yield* print(
+    yield* printNotice(
       "Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource quantity format (e.g., '70%' for utilization or '500m' for milliCPU).",
-      'stderr',
     );
   const range = { min: Number(valueOfFlag(line, 'min') || '-1'), max: Number(valueOfFlag(line, 'max')) };
   const wrong = lineError(line, range);

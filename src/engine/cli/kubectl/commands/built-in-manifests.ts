@@ -3,7 +3,7 @@ import type { KubeList, KubeObject } from '../../../../kube/json/value.ts';
 import { addOnAtUrl, MANIFEST_URLS } from '../../../../protocol/addons/release-manifests.ts';
 import { type CommandLine, listOfFlag } from '../command-line.ts';
 import { dryRunOf } from '../output.ts';
-import { print, sleep } from '../script.ts';
+import { print, printNotice, sleep } from '../script.ts';
 import type { Script, Shell } from '../types.ts';
 
 /** Time for a new CustomResourceDefinition to be established. */
@@ -79,7 +79,7 @@ export function* withBuiltInManifests(
   let step = script.next();
   for (; !step.done; step = script.next(yield step.value))
     if (step.value.do === 'print') existing += step.value.text.split(EXISTS).length - 1;
-  for (const url of files) yield* print(substitutionNoticeOf(url), 'stderr');
+  for (const url of files) yield* printNotice(substitutionNoticeOf(url));
   // One object may be only a namespace that the user created first.
   if (existing > 1) yield* print(INSTALLED, 'stderr');
   return step.value;

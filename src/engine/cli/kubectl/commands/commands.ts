@@ -10,7 +10,7 @@ import { contextOf } from '../kubeconfig.ts';
 import { dryRunOf, formatOf, withTemplateFile } from '../output.ts';
 import { withRequestTimeout } from '../request-timeout.ts';
 import { missingFile, raise, report } from '../results.ts';
-import { fail, print } from '../script.ts';
+import { fail, print, printNotice } from '../script.ts';
 import type { KubeconfigContext, Script, Shell } from '../types.ts';
 import { withValidNamespace } from '../valid-namespace.ts';
 import { apply } from './apply.ts';
@@ -284,7 +284,7 @@ function* withWarnings(line: CommandLine, shell: Shell, script: Script): Script 
       for (const warning of answer.response.warnings) {
         if (told.has(warning)) continue;
         told.add(warning);
-        yield* print(`Warning: ${warning}`, 'stderr');
+        yield* printNotice(`Warning: ${warning}`);
       }
     step = script.next(answer);
   }

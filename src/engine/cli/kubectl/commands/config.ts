@@ -8,7 +8,7 @@ import { kubeconfigObject } from '../kubeconfig-format.ts';
 import { defaultFileOf, saveKubeconfig } from '../kubeconfig-writer.ts';
 import { formatOf, printObjects } from '../output.ts';
 import { extraArgument, missingArgument, raise } from '../results.ts';
-import { fail, print } from '../script.ts';
+import { fail, print, printNotice } from '../script.ts';
 import type { Kubeconfig, KubeconfigEntry, Script, Shell } from '../types.ts';
 
 const NO_CURRENT = 'error: current-context is not set';
@@ -225,9 +225,8 @@ export function* configDeleteContext(line: CommandLine, shell: Shell): Script {
       ),
     );
   if (kubeconfig.currentContext === name)
-    yield* print(
+    yield* printNotice(
       'warning: this removed your active context, use "kubectl config use-context" to select a different one',
-      'stderr',
     );
   return yield* saveKubeconfig(
     shell,

@@ -13,7 +13,7 @@ import { type CommandLine, isOn } from '../command-line.ts';
 import { readOnlyView } from '../../../os/machine-disk.ts';
 import { type Outcome, runRemotely } from '../remote-command.ts';
 import { missingArgument } from '../results.ts';
-import { discover, fail, print, writeLocalFiles } from '../script.ts';
+import { discover, fail, print, printNotice, writeLocalFiles } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { FileWrite, Script, Shell, Step } from '../types.ts';
 import { streamRequest } from './attachable-pod.ts';
@@ -106,7 +106,7 @@ function* copyFromPod(line: CommandLine, shell: Shell, source: FileSpec, target:
   const writes: FileWrite[] = [];
   for (const { name, type, text } of members) {
     const path = absolute(`./${absolute(name, '/').slice(prefix.length)}`, root);
-    if (type === 'symlink') yield* print(`warning: skipping symlink: "${path}" -> "${text}"`, 'stderr');
+    if (type === 'symlink') yield* printNotice(`warning: skipping symlink: "${path}" -> "${text}"`);
     else writes.push({ path, text: type === 'directory' ? null : text, makesParents: true });
   }
   const failure = yield* writeLocalFiles(writes);

@@ -3,7 +3,7 @@ import { lookupTable } from '../../../../base/lookup.ts';
 import { valueOfFlag, type CommandLine } from '../command-line.ts';
 import { findObjects } from '../objects.ts';
 import { missingArgument, wrongNameCount } from '../results.ts';
-import { fail, isDown, learnKinds, print, TYPED } from '../script.ts';
+import { fail, isDown, learnKinds, printNotice, TYPED } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
 import { clusterRole, clusterRoleBinding, role, roleBinding, serviceAccount } from './create-access.ts';
@@ -95,7 +95,7 @@ export function* createObject(line: CommandLine, shell: Shell): Script {
         ? made
         : `error: ${made}`,
     );
-  for (const warning of made.warnings ?? []) yield* print(`Warning: ${warning}`, 'stderr');
+  for (const warning of made.warnings ?? []) yield* printNotice(`Warning: ${warning}`);
   const error = yield* postObject(line, {
     ...made,
     manager: 'kubectl-create',

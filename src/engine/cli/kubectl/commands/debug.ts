@@ -9,7 +9,7 @@ import { type Found, visitObjects } from '../objects.ts';
 import { namesError } from '../path-segments.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
 import { missingArgument } from '../results.ts';
-import { ask, endWithErrors, fail, JSON_OR_ANY, print, STRATEGIC_PATCH } from '../script.ts';
+import { ask, endWithErrors, fail, JSON_OR_ANY, print, printNotice, STRATEGIC_PATCH } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
 import { attachTo } from './attach.ts';
@@ -217,7 +217,7 @@ function* attachWhenStarted(line: CommandLine, shell: Shell, name: string, conta
     if (waiting === undefined)
       return yield* attachTo(line, shell, { pod, container, afterwards, fromStart: true });
     reported = waiting.message ?? '';
-    if (!afterwards.isQuiet) yield* print(`Warning: container ${container}: ${reported}`, 'stderr');
+    if (!afterwards.isQuiet) yield* printNotice(`Warning: container ${container}: ${reported}`);
   }
 }
 

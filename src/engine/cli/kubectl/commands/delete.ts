@@ -8,7 +8,7 @@ import { MISSING_RESOURCES } from '../objects.ts';
 import { nameError } from '../path-segments.ts';
 import { objectName, pathOf, subjectOf, type Target, targetsOf } from '../resource-args.ts';
 import { missingArgument } from '../results.ts';
-import { ask, isDown, learnKinds, endWithErrors, fail, JSON_ONLY, print } from '../script.ts';
+import { ask, endWithErrors, fail, isDown, JSON_ONLY, learnKinds, print, printNotice } from '../script.ts';
 import { bodyOf, codeOf, failureOf, listFailureOf } from '../status-text.ts';
 import type { Answer, Script, Shell, Step } from '../types.ts';
 import { type ManifestItem, targetNamespaceOf, readManifests } from './manifests.ts';
@@ -202,7 +202,7 @@ export function* deleteCommand(line: CommandLine, shell: Shell): Script {
   if (isDown(known)) return yield* fail(failureOf(known) ?? '');
   const found = yield* doomedOf(line, known);
   if (typeof found === 'string') return yield* fail(found);
-  if (grace === 0) yield* print(FORCE_WARNING, 'stderr');
+  if (grace === 0) yield* printNotice(FORCE_WARNING);
   const outcome = yield* deleteAll(line, found.doomed, grace);
   const errors = [...found.errors, ...outcome.errors];
   if (found.doomed.length === 0 && errors.length === 0) yield* print('No resources found', 'stdout');

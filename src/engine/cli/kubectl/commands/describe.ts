@@ -4,7 +4,7 @@ import { isOn, namespaceOf, takesFiles, valueOfFlag, type CommandLine } from '..
 import { namesError } from '../path-segments.ts';
 import { pathOf, type Target, targetsOf } from '../resource-args.ts';
 import { missingArgument } from '../results.ts';
-import { ask, isDown, learnKinds, endWithErrors, fail, JSON_ONLY, print } from '../script.ts';
+import { ask, endWithErrors, fail, isDown, JSON_ONLY, learnKinds, print, printNotice } from '../script.ts';
 import { bodyOf, failureOf, listFailureOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
 import { describeOneObject } from './describe-text.ts';
@@ -96,6 +96,6 @@ export function* describe(line: CommandLine, shell: Shell): Script {
     else yield* print(`${i === 0 ? '' : '\n\n'}${result.text}`);
   }
   if (found.length === 0 && errors.length === 0)
-    yield* print(`No resources found in ${namespaceOf(line)} namespace.`, 'stderr');
+    yield* printNotice(`No resources found in ${namespaceOf(line)} namespace.`);
   return yield* endWithErrors(errors);
 }

@@ -8,7 +8,7 @@ import type { KubeList } from '../../../../kube/json/value.ts';
 import { isOn, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { dryRunMark, dryRunOf } from '../output.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
-import { ask, discover, fail, print, sleepUntil, TYPED } from '../script.ts';
+import { ask, discover, fail, print, printNotice, sleepUntil, TYPED } from '../script.ts';
 import { bodyOf, codeOf, failureOf, reasonOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
 import { chosenNodes } from './chosen-nodes.ts';
@@ -144,7 +144,7 @@ function overdue(line: CommandLine, pod: Pod): string {
 function* drainOne(line: CommandLine, node: string, untilUs: number): Step<readonly string[]> {
   const { pods, warning, errors } = yield* podsOn(line, node);
   if (errors.length > 0) return errors;
-  if (warning !== '') yield* print(`Warning: ${warning}`, 'stderr');
+  if (warning !== '') yield* printNotice(`Warning: ${warning}`);
   if (dryRunOf(line) === 'client') {
     for (const pod of pods) yield* print(`evicting pod ${namespaceOfPod(pod)}/${nameOf(pod)} (dry run)`);
     return [];

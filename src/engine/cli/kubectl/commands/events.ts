@@ -7,7 +7,7 @@ import { apiVersionOf, type KubeList, type KubeObject } from '../../../../kube/j
 import { isOn, listOfFlag, namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { formatOf, printObjects } from '../output.ts';
 import { raise } from '../results.ts';
-import { ask, discover, fail, followStream, print, TYPED } from '../script.ts';
+import { ask, discover, fail, followStream, print, printNotice, TYPED } from '../script.ts';
 import { bodyOf, failureOf } from '../status-text.ts';
 import type { Answer, CommandRequest, Script, Shell, Step } from '../types.ts';
 import { eventHeader, eventRow, isOfType } from './event-rows.ts';
@@ -82,7 +82,7 @@ export function* events(line: CommandLine, shell: Shell): Script {
   if (isOn(line, 'watch')) return 0;
   const found = wanted(line, bodyOf<KubeList>(answer).items);
   const place = isOn(line, 'all-namespaces') ? '' : ` in ${namespaceOf(line)} namespace`;
-  if (found.length === 0) yield* print(`No events found${place}.`, 'stderr');
+  if (found.length === 0) yield* printNotice(`No events found${place}.`);
   else if (format.kind === 'name')
     yield* print(found.map(({ metadata }) => `event/${metadata.name}`).join('\n'));
   else if (format.kind === 'text')

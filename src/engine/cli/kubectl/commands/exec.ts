@@ -8,7 +8,7 @@ import { openContainerShell } from '../terminal/container-shell.ts';
 import { enterClient } from '../terminal/client-prompt.ts';
 import { runRemotely, streamForErrors } from '../remote-command.ts';
 import { missingArgument } from '../results.ts';
-import { discover, fail, print, printExact } from '../script.ts';
+import { discover, fail, print, printExact, printNotice } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { CommandRequest, InnerShell, Script, Shell, Step } from '../types.ts';
 import { attachableContainer, attachablePod, streamRequest } from './attachable-pod.ts';
@@ -90,7 +90,7 @@ function* runIn(line: CommandLine, shell: Shell, place: ExecTarget): Script {
   const wantsTty = stdin && isOn(line, 'tty');
   const tty = wantsTty && piped === undefined;
   if (wantsTty && !tty && !isOn(line, 'quiet'))
-    yield* print('Unable to use a TTY - input is not a terminal or the right kind of file', 'stderr');
+    yield* printNotice('Unable to use a TTY - input is not a terminal or the right kind of file');
   const request = streamRequest('exec', place.pod, place.container, { command: line.rest, stdin, tty });
   if (stdin && piped === undefined && hasPrompt(line.rest)) return yield* enterShell(line, request, place);
   const edited = yield* runEditor(line, shell, place);

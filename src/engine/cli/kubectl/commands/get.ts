@@ -12,14 +12,15 @@ import { objectName, pathOf, subjectOf, type Target, type Targets, targetsOf } f
 import { missingArgument, report } from '../results.ts';
 import {
   ask,
-  isDown,
-  learnKinds,
   endWithErrors,
   fail,
   followStream,
+  isDown,
   JSON_ONLY,
   JSON_OR_ANY,
+  learnKinds,
   print,
+  printNotice,
   TABLE,
 } from '../script.ts';
 import { bodyOf, codeOf, failureOf, listFailureOf } from '../status-text.ts';
@@ -163,7 +164,7 @@ function* getTables(line: CommandLine, targets: Targets, shell: Shell): Script {
   }
   yield* printGroups(line, groups, targets.several);
   if (errors.length === 0 && groups.every((group) => group.table.rows.length === 0))
-    yield* print(noneFound(line, targets), 'stderr');
+    yield* printNotice(noneFound(line, targets));
   return yield* endWithErrors(errors);
 }
 
@@ -216,7 +217,7 @@ function sortWarningOf(line: CommandLine): string {
 
 /** `-w`: the list, then every change until Ctrl-C. */
 function* watch(line: CommandLine, target: Target, shell: Shell): Script {
-  yield* print(sortWarningOf(line), 'stderr');
+  yield* printNotice(sortWarningOf(line));
   const list = yield* ask(askFor(line, target, TABLE));
   const failure = failureFor(line, target, list);
   if (failure !== undefined) return yield* fail(failure);

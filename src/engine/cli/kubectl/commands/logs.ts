@@ -8,7 +8,7 @@ import { prefixLines } from '../follow.ts';
 import { MISSING_RESOURCES } from '../objects.ts';
 import { pathOf, subjectOf, targetOf } from '../resource-args.ts';
 import { missingArgument, raise } from '../results.ts';
-import { ask, discover, fail, followStream, JSON_OR_ANY, print } from '../script.ts';
+import { ask, discover, fail, followStream, JSON_OR_ANY, print, printNotice } from '../script.ts';
 import { bodyOf, codeOf, failureOf, reasonOf } from '../status-text.ts';
 import type { Answer, CommandRequest, Script, Shell, Step } from '../types.ts';
 import { PODS, podsOfObject } from './pods-of-object.ts';
@@ -37,7 +37,7 @@ function* podsFor(line: CommandLine): Step<readonly Pod[] | string> {
   if (typeof pods === 'string') return pods;
   const first = pods[0] as Pod;
   if (isOn(line, 'all-pods')) return pods;
-  if (pods.length > 1) yield* print(`Found ${pods.length} pods, using pod/${first.metadata.name}`, 'stderr');
+  if (pods.length > 1) yield* printNotice(`Found ${pods.length} pods, using pod/${first.metadata.name}`);
   return [first];
 }
 
@@ -65,7 +65,7 @@ function* containersFor(line: CommandLine, pod: Pod): Step<readonly string[] | s
   const chosen = pod.metadata.annotations?.[DEFAULT_CONTAINER];
   if (chosen !== undefined && all.includes(chosen)) return [chosen];
   const first = names[0] ?? '';
-  if (all.length > 1) yield* print(`Defaulted container "${first}" out of: ${shown}`, 'stderr');
+  if (all.length > 1) yield* printNotice(`Defaulted container "${first}" out of: ${shown}`);
   return [first];
 }
 
@@ -111,7 +111,7 @@ function* selectedPods(line: CommandLine): Step<readonly Pod[] | string> {
   const broken = failureOf(list);
   if (broken !== undefined) return broken;
   const pods = bodyOf<KubeList<Pod>>(list).items;
-  if (pods.length === 0) yield* print(`No resources found in ${namespaceOf(line)} namespace.`, 'stderr');
+  if (pods.length === 0) yield* printNotice(`No resources found in ${namespaceOf(line)} namespace.`);
   return pods;
 }
 

@@ -30,7 +30,12 @@ export interface Manifests {
 function noMatch(object: { readonly [field: string]: unknown }, source: string): string {
   const metadata = isObject(object['metadata']) ? object['metadata'] : {};
   return raise(
-    { kind: 'unknown-kind', name: String(object['kind']), version: String(object['apiVersion']) },
+    {
+      kind: 'unknown-kind',
+      name: String(object['kind']),
+      version: String(object['apiVersion']),
+      object: String(metadata['name'] ?? ''),
+    },
     `error: resource mapping not found for name: "${String(metadata['name'] ?? '')}" namespace: "${String(metadata['namespace'] ?? '')}" from "${source}": no matches for kind "${String(object['kind'])}" in version "${String(object['apiVersion'])}"\nensure CRDs are installed first`,
   );
 }

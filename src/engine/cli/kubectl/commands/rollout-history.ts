@@ -18,7 +18,7 @@ import { type Found, visitObjects } from '../objects.ts';
 import { dryRunOf, formatOf, printResult } from '../output.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
 import { missingArgument, raise } from '../results.ts';
-import { ask, endWithErrors, fail, JSON_PATCH, print, STRATEGIC_PATCH, TYPED } from '../script.ts';
+import { ask, endWithErrors, fail, JSON_PATCH, printNotice, STRATEGIC_PATCH, TYPED } from '../script.ts';
 import { bodyOf, failureOf, reasonOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
 import { isNothingNamed, noHistoryError, NOTHING_NAMED } from './rollout.ts';
@@ -243,9 +243,8 @@ function* rollBack(line: CommandLine, found: Found): Step<{ readonly done: strin
 function* undoOne(line: CommandLine, found: Found): Step<readonly string[]> {
   const { resource, object } = found;
   if (object.metadata.annotations?.[LAST_APPLIED] !== undefined)
-    yield* print(
+    yield* printNotice(
       `Warning: resource ${resource.plural}/${object.metadata.name ?? ''} was previously managed with 'kubectl apply'. Rolling back will not update the ${LAST_APPLIED} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.`,
-      'stderr',
     );
   const unknown = noHistoryError(found, 'rollbacker');
   if (unknown !== undefined) return [unknown];

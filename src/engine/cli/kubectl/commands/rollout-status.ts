@@ -3,7 +3,7 @@ import { isOn, namespaceOf, valueOfFlag, type CommandLine } from '../command-lin
 import { parseDurationUs } from '../../../../base/go/duration.ts';
 import { type Found, visitObjects } from '../objects.ts';
 import { missingArgument, report } from '../results.ts';
-import { endWithErrors, fail, print } from '../script.ts';
+import { endWithErrors, fail, printNotice } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
 import { isNothingNamed, NOTHING_NAMED } from './rollout.ts';
@@ -40,6 +40,6 @@ export function* rolloutStatusCommand(line: CommandLine, shell: Shell): Script {
     return statusOf(line, one, untilUs);
   });
   if (!isAny && errors.length === 0)
-    yield* print(`No resources found in ${namespaceOf(line)} namespace.`, 'stderr');
+    yield* printNotice(`No resources found in ${namespaceOf(line)} namespace.`);
   return yield* endWithErrors(errors);
 }

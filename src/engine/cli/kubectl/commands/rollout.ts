@@ -5,7 +5,7 @@ import type { KubeObject } from '../../../../kube/json/value.ts';
 import { namespaceOf, takesFiles, type CommandLine } from '../command-line.ts';
 import { type Found, findObjects, resourceAndName } from '../objects.ts';
 import { missingArgument, raise } from '../results.ts';
-import { endWithErrors, fail, print } from '../script.ts';
+import { endWithErrors, fail, printNotice } from '../script.ts';
 import type { Script, Shell } from '../types.ts';
 import { sendChange } from './pod-spec-change.ts';
 
@@ -21,7 +21,7 @@ function* changeRollouts(line: CommandLine, shell: Shell, done: string, change: 
   if (isNothingNamed(line)) return yield* fail(missingArgument(NOTHING_NAMED));
   const { found, errors } = yield* findObjects(line, shell, { args: line.args, allowsAll: true });
   if (found.length === 0 && errors.length === 0) {
-    yield* print(`No resources found in ${namespaceOf(line)} namespace.`, 'stderr');
+    yield* printNotice(`No resources found in ${namespaceOf(line)} namespace.`);
     return 0;
   }
   const failed = [...errors];

@@ -2,7 +2,7 @@
 import type { Container, EnvVar, PodSpec } from '../../../../kube/types/pod.ts';
 import { isOn, listOfFlag, takesFiles, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { type Found, findObjects } from '../objects.ts';
-import { endWithErrors, fail, print } from '../script.ts';
+import { endWithErrors, fail, print, printNotice } from '../script.ts';
 import type { Script, Shell, Step } from '../types.ts';
 import { envNameError } from '../env-file.ts';
 import { missingArgument } from '../results.ts';
@@ -54,7 +54,7 @@ function* referredEnv(line: CommandLine, shell: Shell): Step<readonly EnvVar[] |
   for (const key of Object.keys((source.object['data'] ?? {}) as object).sort()) {
     if (wanted.length > 0 && !wanted.includes(key)) continue;
     const name = key.replace(/[^a-zA-Z0-9_]/g, '_').toUpperCase();
-    if (name !== key) yield* print(`Warning: key ${key} transferred to ${name}`, 'stderr');
+    if (name !== key) yield* printNotice(`Warning: key ${key} transferred to ${name}`);
     const ref = { name: metadata.name ?? '', key };
     out.push({ name, valueFrom: kind === 'Secret' ? { secretKeyRef: ref } : { configMapKeyRef: ref } });
   }
@@ -107,9 +107,8 @@ function* changeOne(line: CommandLine, found: Found, changes: EnvChanges): Step<
     containerFits(name, wanted),
   );
   if (fitting.length === 0) {
-    yield* print(
+    yield* printNotice(
       `Warning: ${found.object.kind}/${found.object.metadata.name ?? ''} does not have any containers matching ${JSON.stringify(wanted)}`,
-      'stderr',
     );
     return [];
   }

@@ -5,7 +5,7 @@ import type { Node } from '../../../../kube/types/node.ts';
 import type { KubeList, KubeObject } from '../../../../kube/json/value.ts';
 import { type CommandLine, isOn, namespaceOf, valueOfFlag } from '../command-line.ts';
 import { namesError } from '../path-segments.ts';
-import { ask, fail, JSON_OR_ANY, print, TYPED } from '../script.ts';
+import { ask, fail, JSON_OR_ANY, print, printNotice, TYPED } from '../script.ts';
 import { bodyOf, codeOf, failureOf } from '../status-text.ts';
 import type { Answer, Script, Shell, Step } from '../types.ts';
 import { type NodeMetrics, nodeTable, type PodMetrics, podTable } from './usage-table.ts';
@@ -103,7 +103,7 @@ function* topPod(line: CommandLine, shell: Shell): Script {
     const why = yield* whyNone(line, shell);
     if (why !== undefined) return yield* fail(why);
     const where = withNamespace ? '' : ` in ${namespaceOf(line)} namespace.`;
-    yield* print(`No resources found${where}`, 'stderr');
+    yield* printNotice(`No resources found${where}`);
     return 0;
   }
   const withContainers = isOn(line, 'containers');

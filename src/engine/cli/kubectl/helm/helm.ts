@@ -10,7 +10,7 @@ import { authenticated } from '../credentials.ts';
 import { impersonating, withRequestFields } from '../impersonation.ts';
 import { SERVER, serverOf } from '../kubeconfig.ts';
 import { extraArgument, missingArgument, raise, report, withResults } from '../results.ts';
-import { fail, print } from '../script.ts';
+import { fail, print, printNotice } from '../script.ts';
 import type { Script, Shell, Step } from '../types.ts';
 import { type CommandLine, commandWords, parseCommandLine } from './command-line.ts';
 import { type Command, COMMANDS, NOT_SIMULATED } from './commands/commands.ts';
@@ -64,7 +64,7 @@ function* drive(
     checkReleaseFlags(run);
     const script = command.run(run);
     for (let step = script.next(); !step.done; ) {
-      yield* print(unprinted.splice(0).join('\n'), 'stderr');
+      yield* printNotice(unprinted.splice(0).join('\n'));
       if ('ask' in step.value && server === undefined)
         throw new HelmError(
           raise(
@@ -81,7 +81,7 @@ function* drive(
     }
     return 0;
   } finally {
-    yield* print(unprinted.join('\n'), 'stderr');
+    yield* printNotice(unprinted.join('\n'));
   }
 }
 

@@ -6,7 +6,7 @@ import { keyOfName, readImageFile } from '../../../os/declared-images/image-file
 import type { DeclaredImage, Registry } from '../../../os/declared-images/registry.ts';
 import { warningsOf } from '../../../os/declared-images/warnings.ts';
 import { readLocalFile } from '../local-files.ts';
-import { fail, print } from '../script.ts';
+import { fail, print, printNotice } from '../script.ts';
 import type { Script, Shell } from '../types.ts';
 
 const PROBLEMS_MAX = 20;
@@ -54,7 +54,7 @@ function* load(shell: Shell, registry: Registry, path: string): Script {
       `error: ${path} would exceed ${describeLimit(LIMITS.declaredImages, 'declared images')}`,
     );
   for (const warning of [...read.images.values()].flatMap(warningsOf).slice(0, PROBLEMS_MAX))
-    yield* print(`Warning: ${warning}`, 'stderr');
+    yield* printNotice(`Warning: ${warning}`);
   for (const [key, image] of read.images) {
     yield { do: 'declare image', key, image };
     yield* print(`image "${image.name}" ${registry.has(key) ? 'replaced' : 'declared'} (${tagsOf(image)})`);

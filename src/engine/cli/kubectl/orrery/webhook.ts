@@ -9,7 +9,7 @@ import { applyDefaults } from '../../../../kube/schema/defaults/defaults.ts';
 import { WEBHOOK_KINDS } from '../../../../kube/types/webhook.ts';
 import { EXTENSIONS_NAMESPACE, fileNameOf, NAME_LABEL } from '../../../../protocol/addons/extensions.ts';
 import { WEBHOOK_DIRECTORY, WEBHOOK_IMAGE, WEBHOOK_PORT } from '../../../../protocol/addons/webhooks.ts';
-import { fail, print } from '../script.ts';
+import { fail, print, printNotice } from '../script.ts';
 import { kubectl } from '../terminal/minikube-addons.ts';
 import type { Step } from '../types.ts';
 import type { Installer, LoadedModule } from './installer.ts';
@@ -117,9 +117,8 @@ function* rollOut(name: string): Step<boolean> {
   if ((yield* kubectl('rollout', 'status', ...deployment, '--timeout=4s')).isOk) return true;
   const { output } = yield* kubectl('get', ...deployment, '-o', 'jsonpath={.status.conditions[*].message}');
   if (output.includes(`webhook "${webhookNameOf(name)}"`)) {
-    yield* print(
+    yield* printNotice(
       `Warning: ${name} rejects its own new Pod, so its configuration is deleted until that Pod is ready`,
-      'stderr',
     );
     yield* kubectl('delete', ENTRIES.map(([, kind]) => kind).join(), '-l', `${NAME_LABEL}=${name}`);
   }
@@ -133,7 +132,7 @@ function* warnOfUnknownResources(constants: LoadedModule['constants']): Step<voi
   if (!isOk) return;
   for (const { name, suggestion } of unknownResourcesIn(rules, output.match(/\S+/g) ?? [])) {
     const advice = suggestion === '' ? 'See "kubectl api-resources".' : `Did you mean ${suggestion}?`;
-    yield* print(`Warning: the rule for "${name}" matches no resource in this cluster. ${advice}`, 'stderr');
+    yield* printNotice(`Warning: the rule for "${name}" matches no resource in this cluster. ${advice}`);
   }
 }
 

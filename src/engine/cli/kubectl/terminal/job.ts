@@ -66,7 +66,11 @@ function carryOut(draft: Draft, job: Job, todo: Effect): void {
     case 'print':
       if (todo.stream === 'stderr' && GAP.test(todo.text))
         updateProgram(draft, job, { results: [{ kind: 'not-simulated' }] });
-      return emit(draft, job, { stream: todo.stream, text: todo.isExact ? todo.text : `${todo.text}\n` });
+      return emit(draft, job, {
+        stream: todo.stream,
+        text: todo.isExact ? todo.text : `${todo.text}\n`,
+        ...(todo.isNotice && { isNotice: true }),
+      });
     case 'report':
       return updateProgram(draft, job, todo.update);
     case 'copy':

@@ -10,7 +10,7 @@ import { scriptOf } from '../commands/commands.ts';
 import { withRequestFields } from '../impersonation.ts';
 import { SERVER, serverOf } from '../kubeconfig.ts';
 import { withResults } from '../results.ts';
-import { fail, print } from '../script.ts';
+import { fail, printNotice } from '../script.ts';
 import { NO_CUSTOM_RESOURCES } from '../served-kinds.ts';
 import type { Answer, KubectlConfig, Script, Shell, Yield } from '../types.ts';
 
@@ -95,13 +95,13 @@ export function* kubectlProgram(shell: Shell, config: KubectlConfig): Script {
   let step = script.next();
   while (!step.done) {
     const todo = step.value;
-    if ('ask' in todo) yield* print(notices.splice(0).join('\n'), 'stderr');
+    if ('ask' in todo) yield* printNotice(notices.splice(0).join('\n'));
     if (todo.do === 'enter' && !shell.isForeground) return yield* fail(NO_TERMINAL);
     const answer = yield withServer(
       'ask' in todo ? { ...todo, ask: { ...todo.ask, ...fields } } : todo,
       server,
     );
-    for (const notice of rolloutNotices(todo, answer, shell, config)) yield* print(notice, 'stderr');
+    for (const notice of rolloutNotices(todo, answer, shell, config)) yield* printNotice(notice);
     step = script.next(answer);
   }
   return step.value;

@@ -13,10 +13,10 @@ import type { Job, Printed, Session, Stream } from './state.ts';
 const UNFINISHED_MAX = 2 ** 16;
 const PIECES_MAX = 40;
 
-export const printedOf = ({ stream, text, by = 0 }: Output): Printed => ({
+export const printedOf = ({ stream, text, by = 0, isNotice }: Output): Printed => ({
   stream,
   text,
-  pieces: [{ by, length: text.length }],
+  pieces: [{ by, length: text.length, ...(isNotice && { isNotice }) }],
 });
 
 /** Beyond the limit, the last piece takes all further text. */

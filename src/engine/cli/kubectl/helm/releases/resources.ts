@@ -46,7 +46,7 @@ export function* buildItems(run: Run, manifest: string): Step<readonly Item[]> {
     if (resource === undefined)
       throw new HelmError(
         raise(
-          { kind: 'unknown-kind', name: kind, version: apiVersion },
+          { kind: 'unknown-kind', name: kind, version: apiVersion, object: name },
           `resource mapping not found for name: ${quote(name)} namespace: ${quote(text(given))} from "": no matches for kind ${quote(kind)} in version ${quote(apiVersion)}\nensure CRDs are installed first`,
         ),
       );
