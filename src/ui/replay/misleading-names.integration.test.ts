@@ -1,9 +1,12 @@
 /** Nothing that a user puts into a name or a value may choose a picture or a caption. */
 import { expect, test } from 'vitest';
+import { textsOf } from '../diagram/testing/frame-problems.ts';
 import { translatorFor } from '../kit/i18n.ts';
 import { openStoryHarness } from '../narration/story/testing/story-harness.ts';
+import { drawingFrameOf } from '../pictures/cluster/layout/form-places.ts';
 import { perform } from '../scene/testing/cases.ts';
-import { isDrawnStep } from '../story/stage-step.ts';
+import { AREAS } from '../scene/testing/story-problems.ts';
+import { type DrawnStep, isDrawnStep } from '../story/stage-step.ts';
 import { actionStory } from './action-story.ts';
 import { shownNodesOf } from './fault/incident.ts';
 import { roleOf } from './fault/roles.ts';
@@ -27,24 +30,49 @@ const policy = (name: string, message: string) => `
 {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: ${name}},
   spec: {policyName: ${name}, validationActions: [Deny]}}`;
 
-const FILES = { 'policies.yaml': PHRASES.map((phrase, i) => policy(`denied-${i}`, phrase)).join('\n---') };
+const pod = (name: string, ...containers: readonly string[]) =>
+  `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {containers: [{name: app, ${containers.join('}, {')}}]}}`;
+
+const BUSYBOX = 'image: "busybox:1.36"';
+const FAILING = 'exec: {command: ["false"]}, periodSeconds: 1';
+
+const FILES = {
+  'policies.yaml': PHRASES.map((phrase, i) => policy(`denied-${i}`, phrase)).join('\n---'),
+  'claimless.yaml': pod(
+    'claimless',
+    `${BUSYBOX}, resources: {limits: {example.com/persistentvolumeclaim: 1}}`,
+  ),
+  'crashing.yaml': pod(
+    'crashing',
+    `${BUSYBOX}, command: [sh, -c, "sleep 2; exit 1"], livenessProbe: {${FAILING}, failureThreshold: 100}`,
+  ),
+  'impostor.yaml': pod(
+    'impostor',
+    `${BUSYBOX}, command: [sh, -c, "echo '(Kube Orrery does not know what it does)'; sleep 999"], readinessProbe: {${FAILING}}`,
+  ),
+  'pulls.yaml': pod('pulls', 'image: "registry.invalid/app:1"', 'name: side, image: "nginx:nope"'),
+};
 
 const SETUP = [
   'kubectl apply -f policies.yaml',
   'kubectl create configmap plain',
   'kubectl create deployment ingress-x --image=nginx:1.27',
   'kubectl create service nodeport ingress-x --tcp=80 --node-port=30999',
+  'kubectl run eviction-demo --image=nginx:1.27',
+  'kubectl run box --image=busybox:1.36 -- sleep 3600',
   'sleep 12',
 ].join('; ');
 
 const harness = openStoryHarness();
 perform(harness, SETUP, FILES);
 
-function captionsOf(line: string): readonly string[] {
-  return actionStory(harness.trace, perform(harness, line), translatorFor('en'))
-    .filter(isDrawnStep)
-    .map(({ what }) => what.code);
-}
+const stepsOf = (line: string): readonly DrawnStep[] =>
+  actionStory(harness.trace, perform(harness, line, FILES), translatorFor('en')).filter(isDrawnStep);
+
+const captionsOf = (line: string): readonly string[] => stepsOf(line).map(({ what }) => what.code);
+
+const lastPictureOf = (line: string): string =>
+  textsOf(drawingFrameOf((stepsOf(line).at(-1) as DrawnStep).draw, AREAS.wide, true)).join(' ');
 
 test('an invalid name is not taken for an immutable field', () => {
   expect(captionsOf('kubectl create service clusterip immutable_x --tcp=80')).toEqual([
@@ -75,6 +103,31 @@ test.each([
 
 test('a Deployment named ingress-x is no Ingress controller', () => {
   expect(captionsOf('curl 192.0.2.12:30999/absent')).toEqual(['replay.stream.nodePort.what']);
+});
+
+test.each([
+  ['kubectl delete pod eviction-demo', 'outcome.deleted'],
+  ['kubectl apply -f claimless.yaml', 'outcome.unschedulable'],
+  ['kubectl apply -f crashing.yaml', 'outcome.cause.restart'],
+  ['kubectl apply -f impostor.yaml', 'outcome.unready'],
+  [
+    `kubectl exec box -- sh -c 'echo "error: none" >&2; exit 1'; kubectl run own --image=nginx:1.27`,
+    'outcome.create',
+  ],
+  ["kubectl exec box -- true 'echo $UNSET'", 'stream.exec'],
+  ['kubectl exec box -- mkdir cf; echo > note', 'stream.exec'],
+  ['kubectl cp note box:cf', 'stream.copyIn'],
+])('%s ends with %s', (line, name) => {
+  expect(captionsOf(line).at(-1)).toBe(`replay.${name}.what`);
+});
+
+test('the registry answers for the image that is drawn, not for another container', () => {
+  expect(lastPictureOf('kubectl apply -f pulls.yaml')).toMatch(/registry.invalid\/app:1 pull failed/);
+});
+
+test('a warning does not make a watch fail', () => {
+  const line = 'kubectl get configmaps --watch --sort-by=.metadata.name &';
+  expect(captionsOf(line).at(-1)).toBe('replay.watch.open.what');
 });
 
 test('a worker named cp-9 is a worker', () => {

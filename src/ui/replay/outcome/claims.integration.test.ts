@@ -97,6 +97,20 @@ test('a container that its policy leaves stopped is not said to be tried again',
   expect(storyProblems(reason, t)).toEqual([]);
 });
 
+test.each([
+  ['kubectl certificate deny ann', 'ann', 'request ann is denied.'],
+  ['kubectl certificate deny bob; kubectl run other --image=nginx:1.27', 'bob', 'request bob is denied.'],
+  ['kubectl certificate approve eve; kubectl delete pod other', 'eve', 'request eve is approved.'],
+])('%s ends with the decision', (line, name, words) => {
+  const request = `$(openssl req -new -newkey rsa:2048 -nodes -keyout key.pem -subj /CN=${name} | base64 -w0)`;
+  const spec = `{request: ${request}, signerName: kubernetes.io/kube-apiserver-client, usages: [client auth]}`;
+  const manifest = `{apiVersion: certificates.k8s.io/v1, kind: CertificateSigningRequest, metadata: {name: ${name}}, spec: ${spec}}`;
+  perform(harness, `echo "${manifest}" | kubectl apply -f -`);
+  const last = storyOf(line).slice(-1);
+  expect([captionsOf(last), ...textsOf(frameOf(last[0]))].join(' ')).toContain(words);
+  expect(storyProblems(last, t)).toEqual([]);
+});
+
 test('a probe that was never sent has no arrow', () => {
   const steps = storyOf('kubectl apply -f brief.yaml');
   const waiting = frameOf(steps.find(({ what }) => what.code === 'reason.containers.unprobed.what'));

@@ -1,4 +1,5 @@
 /** What a command has achieved. Every object that it wrote is covered by one of the facts. */
+import { conditionsOfType, type SigningRequest } from '../../../kube/api/signing-request.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
@@ -7,6 +8,7 @@ import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { aliasOf } from '../../story/poses/fields.ts';
+import { subresourceOfLabel } from '../../trace/hop-path.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import { titleOf } from '../parts/title.ts';
 import {
@@ -47,6 +49,8 @@ type Name =
   | 'remaining'
   | 'cordoned'
   | 'uncordoned'
+  | 'approved'
+  | 'denied'
   | 'release'
   | 'emptied'
   | 'granted'
@@ -119,7 +123,7 @@ function deletionFacts(result: Result): readonly Fact[] {
   const pods = keptPodsOf(result).length;
   const isOne = (kind: string) => asked.length === 1 && asked[0]?.object.kind === kind;
   const names = [
-    ['evicted', asked.some(({ request }) => request.label.includes('/eviction'))],
+    ['evicted', asked.some(({ request }) => subresourceOfLabel(request.label) === 'eviction')],
     ['replaced', asked.every(isPod) && successors.length === asked.length],
     ['unregistered', isOne('Node')],
     ['unexposed', isOne('Service') && pods > 0 && !writes.some(isPod)],
@@ -151,6 +155,26 @@ function cordonFacts(own: readonly Write[], result: Result): readonly Fact[] {
       object.kind === 'Node' && after && isCordoned(before) !== isCordoned(after),
   );
   return fact(isCordoned(nodes[0]?.after) ? 'cordoned' : 'uncordoned', nodes, result);
+}
+
+const DECISIONS = [
+  ['denied', 'Denied'],
+  ['approved', 'Approved'],
+] as const;
+
+function signingFacts(result: Result): readonly Fact[] {
+  const own = result.writes.filter(
+    ({ isOwn, object }) => isOwn && object.kind === 'CertificateSigningRequest',
+  );
+  const has = (request: KubeObject | undefined, type: string) =>
+    request !== undefined && conditionsOfType(request as SigningRequest, type).length > 0;
+  return DECISIONS.flatMap(([name, type]) =>
+    fact(
+      name,
+      own.filter(({ before, after }) => !has(before, type) && has(after, type)),
+      result,
+    ),
+  );
 }
 
 /** What new records give to a user or a ServiceAccount. */
@@ -193,6 +217,7 @@ export function factsOf(subjects: readonly KeyedObject[], result: Result): reado
   const facts = [
     ...(isCleanUp ? [...health, ...deletions] : [...deletions, ...health]),
     ...cordonFacts(own, result),
+    ...signingFacts(result),
   ];
   const covered = new Set(facts.flatMap(({ about }) => about.map(uidOf)));
   const rest = (name: Name, test: (write: Write) => boolean) =>

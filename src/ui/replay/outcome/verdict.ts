@@ -1,9 +1,10 @@
 /** Judges a command by what the API says at the end of its story. */
 import type { Condition, KubeObject } from '../../../kube/json/value.ts';
-import { conditionOf, isPodReady, isPodTerminal } from '../../../kube/pods/pod-status.ts';
+import { isPodReady, isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import type { Ingress } from '../../../kube/types/network.ts';
 import { type Cited, type Evidence, observedAll } from '../../../protocol/evidence.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.ts';
@@ -12,6 +13,7 @@ import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { isKarmadaControlPlane, isPropagated } from '../../narration/story/karmada.ts';
+import { awaitsClaim } from '../../story/motions/waiting-claims.ts';
 import { endpointsOf, specOf } from '../../story/poses/fields.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Command } from '../command/command.ts';
@@ -107,6 +109,8 @@ const EXPLAINED = [
   'unexposed',
   'emptied',
   'granted',
+  'approved',
+  'denied',
   'orphaned',
 ] as const;
 
@@ -119,9 +123,6 @@ const isResult = (name: Fact['name']): name is (typeof RESULTS)[number] =>
 const PROMPT_IN_US = 500_000;
 /** The user asked for these states, or they are no fault. */
 const INTENDED = /^(?:Paused|Suspended|Released|InsufficientPods)$|SchedulingDisabled/;
-
-const awaitsClaim = ({ status }: Pod): boolean =>
-  /persistentvolumeclaim/i.test(conditionOf(status, 'PodScheduled')?.message ?? '');
 
 function podTroubleOf(entry: KeyedObject, result: Result): Trouble['name'] | undefined {
   const pod = entry.object as Pod;
@@ -138,7 +139,7 @@ function podTroubleOf(entry: KeyedObject, result: Result): Trouble['name'] | und
 /** Ingress controllers come with an IngressClass, and publish their address. */
 const isUnserved = ({ key, object }: KeyedObject, { index }: Snapshot): boolean =>
   key.startsWith('ingresses.networking.k8s.io/') &&
-  !JSON.stringify(object['status'] ?? {}).includes('"ingress"') &&
+  (object as Ingress).status?.loadBalancer?.ingress === undefined &&
   index.list('ingressclasses.networking.k8s.io').length === 0;
 
 function waitOf(

@@ -1,4 +1,5 @@
 /** What a stored record means now: its links to other objects, and who reads it. */
+import { conditionsOfType, type SigningRequest } from '../../../kube/api/signing-request.ts';
 import { stringIn } from '../../../kube/relations/fields.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 
@@ -102,12 +103,18 @@ function configWhyOf({ before }: Write, left: readonly Link[]): Named<'why'> {
 
 const isPaused = ({ object }: Write): boolean => objectStatus(object)?.word === 'Paused';
 
+function signingWordingOf({ write, right }: Focus): Wording {
+  if (right.some(isReal)) return ['stored.issued', 'stored.signing'];
+  const isDenied = conditionsOfType(write.object as SigningRequest, 'Denied').length > 0;
+  return isDenied ? ['stored.denied', 'outcome.denied'] : ['stored.signing', 'stored.signing'];
+}
+
 function wordingOf(topic: Topic | undefined, focus: Focus, hasMissing: boolean): Wording {
-  const { write, left, right } = focus;
+  const { write, left } = focus;
   if (!write.after) return wordingOfDeletion(topic, focus);
   if (topic === undefined) return ['stored.linked', 'stored.linked'];
   if (hasMissing) return ['stored.broken', topic === 'binding' ? 'stored.unchecked' : `stored.${topic}`];
-  if (topic === 'signing' && right.some(isReal)) return ['stored.issued', 'stored.signing'];
+  if (topic === 'signing') return signingWordingOf(focus);
   if (isPassive(topic))
     return [
       left.some(isReal) ? 'stored.used' : 'stored.unused',
