@@ -68,7 +68,11 @@ function carryOut(draft: Draft, job: Job, todo: Effect): void {
         updateProgram(draft, job, {
           results: [{ kind: 'not-simulated', notice: todo.text.split('\n')[0] ?? '' }],
         });
-      return emit(draft, job, { stream: todo.stream, text: todo.isExact ? todo.text : `${todo.text}\n` });
+      return emit(draft, job, {
+        stream: todo.stream,
+        text: todo.isExact ? todo.text : `${todo.text}\n`,
+        ...(todo.isNotice && { isNotice: true }),
+      });
     case 'report':
       return updateProgram(draft, job, todo.update);
     case 'copy':
