@@ -123,6 +123,11 @@ test('each layer reads its path from the trace, between the components that real
   });
 });
 
+test('Kibana’s inferred stop has no number', () => {
+  const texts = textsOf(mapFrameOf(pathPoseOf('logs'), LAPTOP, t));
+  expect([texts.includes('5'), texts.includes('6')]).toEqual([true, false]);
+});
+
 test('the corner has the record as it was at each stop, and the Pod arrives only with the watch event', () => {
   const seen = [0, 1, 2, 3, 4, 5].map((current) => {
     const { corner, stations } = pathPoseOf('control', current);

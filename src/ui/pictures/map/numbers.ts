@@ -1,4 +1,5 @@
 /** Numbers the stops of a path. Each number takes a corner of its station that covers no text and no line. */
+import { isInferred } from '../../../protocol/evidence.ts';
 import { encloses, type Point, point, type Rect, rect, rectAround, rightOf } from '../../diagram/geometry.ts';
 import { cheapest, countHits, segmentsOf } from '../../diagram/wiring.ts';
 import { cornerAreaOf } from './corner.ts';
@@ -46,7 +47,7 @@ export function drawNumbers(painter: Painter): void {
   const corner = cornerAreaOf(painter);
   for (const [id, area] of [...stations, ...(corner ? [['corner', corner] as const] : [])]) {
     const { number, numberEvidence, cue } = painter.lightOn(id);
-    if (number === undefined) continue;
+    if (number === undefined || isInferred(numberEvidence)) continue;
     const box = badge(number, plan.isCompact ? 19 : 25);
     const obstacles = [
       ...[...items.filter(({ paint }) => paint?.kind === 'text'), ...labels].map((item) => item.rect),
