@@ -60,36 +60,38 @@ function proxiedOf(source: Source, request: ProxiedClick) {
   const arrival = call && trace.hopById(call.cause);
   const click = arrival && deliveryOf(trace, arrival);
   const checks = checksOf(trace, call);
-  const arrows = arrowsOf({
-    click,
-    call,
-    checks: checks?.phase,
-    response: call && responseTo(trace, call, us),
-    show: click && deliveredResponseOf(trace, click, us),
-  });
-  return (
-    arrows &&
-    checks && { arrows, access: checks.access, reading: observedAll([etcdCallOf(trace, call, 'Range')]) }
-  );
+  const response = call && responseTo(trace, call, us);
+  const show = click && deliveredResponseOf(trace, click, us);
+  const arrows = arrowsOf({ click, call, checks: checks?.phase, response, show });
+  if (!arrows || !checks || !response || !show) return undefined;
+  const reading = observedAll([etcdCallOf(trace, call, 'Range')]);
+  return { arrows, access: checks.access, reading, listedUs: response.atUs, shownUs: show.dueAtUs };
 }
 
+/** The picture shows the cluster as the response lists it, before a watch has changed the table. */
 export function readClick(source: Source): Picture | undefined {
   const { trace, us } = source;
-  const [cluster, request] = [clusterAt(trace, us), proxiedClickAt(trace, us)];
-  const page = viewStateDetailOf(trace.viewStateAt(BROWSER, us), 'browser')?.page;
+  const request = proxiedClickAt(trace, us);
+  const proxied = request && proxiedOf(source, request);
+  if (!request || !proxied) return undefined;
+  const cluster = clusterAt(trace, proxied.listedUs);
+  const page = viewStateDetailOf(trace.viewStateAt(BROWSER, proxied.shownUs), 'browser')?.page;
   const pod = cluster.index.get<Pod>(cardOfPart(partOf(source, 'dashboard')));
-  if (!request || page === undefined || pod === undefined) return undefined;
+  if (page === undefined || pod === undefined) return undefined;
   const rows = (page.view?.rows ?? []).flatMap(({ on }) => {
     const listed = cluster.index.get<Pod>(on) ?? cluster.index.get<Pod>(`pods/${on}`);
     return listed ? { ...tourPodOf(listed, cluster), phase: listed.status?.phase ?? '' } : [];
   });
   const dashboard = tourPodOf(pod, cluster);
   const user = page.user.split(':').at(-1) ?? '';
-  const proxied = proxiedOf(source, request);
-  return (
-    proxied &&
-    clickPicture({ ...proxied, request, user, rows, dashboard, neighbours: neighboursOf(dashboard, cluster) })
-  );
+  return clickPicture({
+    ...proxied,
+    request,
+    user,
+    rows,
+    dashboard,
+    neighbours: neighboursOf(dashboard, cluster),
+  });
 }
 
 /** Undefined unless the latest lookup has found a Service. */

@@ -36,12 +36,14 @@ export interface Listing {
   readonly reading: Evidence | undefined;
   readonly dashboard: TourPod;
   readonly neighbours: readonly TourPod[];
-  /** The Pods in the browser's table. */
+  /** When the response reached the browser. */
+  readonly shownUs: number;
+  /** The Pods in the browser's table at that time. */
   readonly rows: readonly (TourPod & { readonly phase: string })[];
 }
 
 /** Returns the places of its button and its table. */
-function drawBrowser(board: Board, { rows, user }: Listing): readonly Rect[] {
+function drawBrowser(board: Board, { rows, user, shownUs }: Listing): readonly Rect[] {
   const { font, t } = board;
   const account = row({ gap: 5 }, icon('authentication', font.text, SOFT), code(user, font.text));
   drawPanel(
@@ -70,7 +72,7 @@ function drawBrowser(board: Board, { rows, user }: Listing): readonly Rect[] {
       column(
         {
           id: 'table',
-          evidence: stateOf(BROWSER),
+          evidence: stateOf(BROWSER, shownUs),
           padding: board.pick([10, 16] as const, [5, 9]),
           paint: WELL,
         },
