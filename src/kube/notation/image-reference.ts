@@ -94,3 +94,9 @@ function parsed(image: string): ImageReference | string {
     full: `${registry}/${repository}${prefixed(':', tag)}${prefixed('@', digest)}`,
   };
 }
+
+/** An invalid reference stays as it is. */
+export function fullImageOf(image = ''): string {
+  const reference = parseImageReference(image);
+  return typeof reference === 'string' ? image : reference.full;
+}

@@ -1,5 +1,5 @@
 /** The Pods and workloads that the narrator has seen so far. */
-import { parseImageReference } from '../../../kube/notation/image-reference.ts';
+import { fullImageOf } from '../../../kube/notation/image-reference.ts';
 import { type HasConditions, isReady } from '../../../kube/api/ready-condition.ts';
 import { parseTimeUs } from '../../../kube/notation/time.ts';
 import { containersOf, hasFailed, type PodContainer, waitingReasonOf } from '../../trace/pod-containers.ts';
@@ -244,11 +244,6 @@ function troubleAmong(
 }
 
 /** A runtime writes out what a spec may leave out; what is no image's name stays as it is. */
-function fullImageOf(image = ''): string {
-  const reference = parseImageReference(image);
-  return typeof reference === 'string' ? image : reference.full;
-}
-
 /** A container goes on with its old image until its kubelet has replaced it. */
 function isBehind(object: unknown, containers: readonly PodContainer[]): boolean {
   const isOld = ({ role, spec, status }: PodContainer) =>

@@ -145,10 +145,12 @@ test.each([
   [/prints the token/, ['create token default']],
   [/in the container exits with code 1/, [RUN, 'exec web -- false']],
   [/condition was not met in time/, [RUN, 'wait --for=delete pod/web --timeout=5s']],
-  [/There is no such log/, [RUN, 'logs web --previous']],
+  [/kubectl exits with an error/, [RUN, 'logs web --previous']],
   [/prints each new log line/, [RUN, 'logs web -f']],
-  [/refuses to evict/, [RUN, 'drain -l kubernetes.io/os=linux']],
+  [/kubectl exits with an error/, [RUN, 'drain -l kubernetes.io/os=linux']],
   [/code 1. No error was printed/, ['get pods | grep nope']],
+  [/kubectl is done/, [`delete pod nope --ignore-not-found; echo ' --dry-run '`]],
+  [/The command exits with code 1/, [`get nodes; echo 'error: unknown flag: --a' >&2; false`]],
   [/ResourceQuota q has been saved/, ['create quota q --hard=pods=2']],
 ])('a story ends with %s', (ending, lines) => {
   expect(toldOf(lines.map((line) => `kubectl ${line}`)).at(-1)).toMatch(ending);
@@ -198,7 +200,7 @@ test.each([
   [['end-pod', 'wait-crash'], [APPLY], ONLY('image: "busybox:1.36"')],
   [['end-pod', 'wait-crash', 'end-pod end-stays-up'], [APPLY], POD(COUNTS_STARTS)],
   [
-    ['end-pod', 'end-restarted end-restarted-probe', 'wait-crash'],
+    ['end-pod', 'end-restarted', 'wait-crash'],
     [APPLY],
     POD(`containers: [{${WEB}, livenessProbe: {httpGet: {path: /nope, port: 80}, periodSeconds: 3}}]`),
   ],

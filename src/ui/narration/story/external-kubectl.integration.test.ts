@@ -37,7 +37,7 @@ test('all requests of one real kubectl are told as one line, to its end', () => 
   play.act(request('kubectl create deployment', 'a', 'GET', '/api?timeout=32s'));
   play.runTo(play.trace.frontierUs + 100_000);
   const storySteps = play.tell(request('kubectl create deployment', 'a', 'POST', CREATE, SHOP), 1);
-  expect(storySteps.map((storyStep) => storyStep.what.code)).not.toContain('captions.story.ask-create.what');
+  expect(storySteps.map((storyStep) => storyStep.what.code)).not.toContain('captions.story.ask.what');
   expect(storySteps.at(-1)).toMatchObject({
     ending: 'done',
     what: { code: 'captions.story.end-workload.what' },

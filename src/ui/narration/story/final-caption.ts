@@ -32,8 +32,7 @@ function ofGoals(telling: NarrationContext, run: StoryRun, us: number): LastWord
     keys.find((one) => cluster.pod(one)) ??
     keys.find((one) => one.startsWith('pods/') && run.subject.startsWith('nodes/')) ??
     keys[0];
-  if (key === undefined)
-    return { text: withoutChange(telling, run), lights: ['kubectl'], subject: run.subject };
+  if (key === undefined) return { text: withoutChange(run), lights: ['kubectl'], subject: run.subject };
   if (keys.length > 1 && keys.every((one) => run.goals.get(one) === 'there')) {
     const hasCreated = [...run.said].some((name) => name.startsWith('create '));
     const text = hasCreated || run.verb === 'apply' ? 'end-several' : 'end-several-changed';
@@ -60,11 +59,9 @@ const WITHOUT_CHANGE: ReadonlyMap<string, string> = new Map([
   ['help', 'end-known'],
 ]);
 
-function withoutChange({ trace }: NarrationContext, run: StoryRun): string {
+function withoutChange(run: StoryRun): string {
   if (run.isInside && run.verb !== '') return 'end-inside';
-  const action = trace.eventById(run.root);
-  if (run.isInside && action?.kind === 'note' && /^\s*ssh\s/.test(String(action.params['line'])))
-    return 'end-ssh';
+  if (run.isInside && run.program === 'ssh') return 'end-ssh';
   if (run.dryRun !== '') return 'end-dry-run';
   if (run.said.has('make-token')) return 'end-token';
   if (run.isQuestion) return run.hasAsked ? 'end-printed' : 'end-known';

@@ -1,5 +1,12 @@
-/** Explains the error message with which kubectl exited. */
+/** Explains the error with which kubectl exited. */
+import {
+  type ConnectionFailure,
+  type ProgramCall,
+  type ProgramResult,
+  resultOf,
+} from '../../../protocol/program-call.ts';
 import type { RefusalCause, RefusalKind } from '../../../protocol/refusal-cause.ts';
+import { hasKubectlFailed, isKubectl } from '../../trace/program-calls.ts';
 import { objectName } from '../captions/caption-names.ts';
 
 /** Why kubectl ended with an error: the name of the text that says so, and what fills its places. */
@@ -10,53 +17,39 @@ export interface KubectlErrorCaption {
   readonly isOpen: boolean;
 }
 
-interface Rule {
-  readonly text: string;
-  readonly said: RegExp;
-  readonly isOpen?: true;
+const captionOf = (text: string, word = ''): KubectlErrorCaption => ({
+  text,
+  params: { word },
+  isOpen: text === 'no-answer',
+});
+
+function explainResult(result: ProgramResult): KubectlErrorCaption | undefined {
+  switch (result.kind) {
+    case 'unknown-flag':
+      return captionOf('flag-unknown', result.name);
+    case 'unknown-command':
+      return captionOf('command-unknown', result.name);
+    case 'unknown-kind':
+      return captionOf(result.name === 'metrics.k8s.io' ? 'no-metrics' : 'kind-unknown', result.name);
+    case 'missing-file':
+      return captionOf('file-missing', result.path);
+    case 'remote-exit':
+      return captionOf('in-container', String(result.code));
+    case 'timeout':
+      return captionOf('not-so');
+    case 'no-connection':
+      return captionOf(CONNECTION_TEXTS[result.failure] ?? 'no-answer');
+    default:
+      return undefined;
+  }
 }
 
-const PROGRAM_MISSING: Rule = { text: 'program-missing', said: /^(?<word>\S+): command not found/ };
-
-/** What the terminal says itself. */
-const OWN_RULES: readonly Rule[] = [
-  { text: 'command-missing', said: /(is|are) not simulated/ },
-  PROGRAM_MISSING,
-];
-
-export const isOwnRefusal = (message: string): boolean => OWN_RULES.some(({ said }) => said.test(message));
-
-/** Errors in the command line, which may follow another command's refusal. The group `word` is what is wrong. */
-const USAGE_RULES: readonly Rule[] = [
-  PROGRAM_MISSING,
-  { text: 'flag-unknown', said: /^error: unknown (?:shorthand )?flag: (?:'.' in )?(?<word>\S+)/im },
-  { text: 'command-unknown', said: /^error: unknown command "(?<word>[^"]+)"/im },
-  { text: 'kind-unknown', said: /^error: the server doesn't have a resource type "(?<word>[^"]+)"/m },
-  { text: 'file-missing', said: /^(?:error: )?the path "(?<word>[^"]+)" does not exist/m },
-];
-
-/** Errors without a typed cause, the most telling first. */
-const RULES: readonly Rule[] = [
-  ...OWN_RULES,
-  { text: 'in-container', said: /command terminated with exit code (?<word>\d+)/ },
-  { text: 'no-metrics', said: /Metrics API not available/ },
-  { text: 'no-log', said: /previous terminated container|is waiting to start/ },
-  { text: 'not-drained', said: /cannot delete (Pods|DaemonSet-managed)/ },
-  { text: 'not-so', said: /timed out waiting for the condition/ },
-  { text: 'no-kubelet', said: /dial tcp \S+:10250/ },
-  { text: 'timed-out', said: /timed out|Timeout|etcdserver/, isOpen: true },
-  { text: 'no-server', said: /was refused - did you specify/ },
-  { text: 'no-answer', said: /Unable to connect to the server|unexpected EOF/, isOpen: true },
-  { text: 'forbidden', said: /\(Forbidden\)/ },
-  { text: 'conflict', said: /\(Conflict\)/ },
-  { text: 'invalid', said: /is invalid|Invalid value|\(BadRequest\)|Invalid image name/ },
-];
-
-function explainText(rules: readonly Rule[], message: string): KubectlErrorCaption | undefined {
-  const rule = rules.find(({ said }) => said.test(message));
-  const word = rule?.said.exec(message)?.groups?.['word'] ?? '';
-  return rule && { text: rule.text, params: { word }, isOpen: rule.isOpen ?? false };
-}
+const CONNECTION_TEXTS: Readonly<Partial<Record<ConnectionFailure, string>>> = {
+  refused: 'no-server',
+  noConfig: 'no-server',
+  address: 'failed',
+  certificate: 'failed',
+};
 
 const REFUSAL_TEXTS: Readonly<Partial<Record<RefusalKind, string>>> = {
   webhook: 'webhook',
@@ -89,13 +82,15 @@ function explainRefusal(cause: RefusalCause): KubectlErrorCaption | undefined {
   return { text, params: { object, word }, isOpen: cause.kind === 'timeout' };
 }
 
-/** What kubectl's error means in plain words. `hasAsked`: whether anything was sent to the cluster. */
+/** Undefined for another program's error, and for a plain no. `hasAsked`: whether anything was sent to the cluster. */
 export function explainKubectlError(
-  message: string,
+  call: ProgramCall,
   cause: RefusalCause | undefined,
   hasAsked: boolean,
-): KubectlErrorCaption {
-  const known =
-    explainText(USAGE_RULES, message) ?? (cause && explainRefusal(cause)) ?? explainText(RULES, message);
-  return known ?? { text: hasAsked ? 'failed' : 'line-wrong', params: {}, isOpen: false };
+): KubectlErrorCaption | undefined {
+  if (resultOf(call, 'not-simulated')) return captionOf('command-missing');
+  if (resultOf(call, 'missing-program')) return captionOf('program-missing', call.command);
+  if (!isKubectl(call)) return undefined;
+  const known = call.results.map(explainResult).findLast(Boolean) ?? (cause && explainRefusal(cause));
+  return known ?? (hasKubectlFailed(call) ? captionOf(hasAsked ? 'failed' : 'line-wrong') : undefined);
 }

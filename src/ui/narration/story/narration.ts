@@ -116,11 +116,6 @@ export function eventEndUs(event: TraceEvent): number {
   return event.kind === 'phase' ? (event.untilUs ?? event.atUs) : event.atUs;
 }
 
-/** True if the catalog has a text of this name. */
-export function hasCaption(name: string): boolean {
-  return templateOf(`captions.story.${name}.what`, 'en') !== undefined;
-}
-
 /** True if the catalog has a second sentence of this name. */
 export const hasWhyCaption = (name: string): boolean =>
   templateOf(`captions.story.${name}.why`, 'en') !== undefined;

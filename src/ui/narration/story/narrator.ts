@@ -10,7 +10,7 @@ import { BROWSER, CLICK_VERB, onDashboardClick, onDashboardRequest } from './on-
 import { onElection, onFault } from './on-fault.ts';
 import { onHelmNote } from './on-helm.ts';
 import { onHop } from './on-hop.ts';
-import { onLog } from './on-log.ts';
+import { onCalls, onLog } from './on-log.ts';
 import { evictionRootOf, isDeletionByController, rootOnNode } from './on-node.ts';
 import { onAction, onLost, onMachine } from './on-note.ts';
 import { onObject } from './on-object.ts';
@@ -126,7 +126,8 @@ export class Narrator {
     const root = this.#rootOf(event);
     this.#roots.set(event.id, root);
     // A timeout can end a command through a background timer, and the story must still end with it.
-    if (event.background && !(event.kind === 'log' && event.part === 'kubectl')) return;
+    const isError = event.kind === 'hop' && event.to === 'kubectl' && Number(event.verb) >= 400;
+    if (event.background && !isError && !(event.kind === 'log' && event.part === 'kubectl')) return;
     if (event.kind === 'note') return this.#onNote(event, root);
     if (event.kind === 'phase' && event.chart === 'raft-role' && event.atUs > BOOT_IN_US)
       return onElection(this.#telling, event);
@@ -175,6 +176,7 @@ export class Narrator {
     }
     const { storySteps, depth } = this.#telling;
     const before = storySteps.length;
+    if (event.kind === 'hop') onCalls(run, event);
     if (event.kind === 'hop') onHop(this.#telling, run, event);
     else onPhase(this.#telling, run, event);
     if (event.kind === 'hop' && run.terminal !== '') onExternalKubectl(this.#telling, run, event);

@@ -217,7 +217,8 @@ function narrateWriteRequest(telling: NarrationContext, run: StoryRun, hop: HopE
   if (subresourceOfLabel(path) === 'token')
     return narrateHop(telling, run, hop, 'create', { name: 'make-token', text: 'make-token' });
   // A deletion says it in its body, which the trace does not show.
-  const isDry = hop.verb === 'DELETE' ? run.dryRun === 'server' : hop.label.includes('dryRun=');
+  const sender = hop.programs?.calls.find(({ id }) => id === hop.programs?.by);
+  const isDry = hop.verb === 'DELETE' ? sender?.flags['dry-run'] === 'server' : hop.label.includes('dryRun=');
   if (isDry) return sayDryRun(telling, run, hop);
   run.dryRun = '';
   run.isQuestion = false;

@@ -1,16 +1,15 @@
-import type { LogEvent } from '../../../protocol/trace.ts';
+import { resultOf } from '../../../protocol/program-call.ts';
+import type { HopEvent, LogEvent } from '../../../protocol/trace.ts';
+import { isKubectl } from '../../trace/program-calls.ts';
 import { endRunIfComplete } from './endings.ts';
-import { isOwnRefusal, explainKubectlError } from './kubectl-error.ts';
+import { explainKubectlError } from './kubectl-error.ts';
 import { onPodCommandExit } from './on-pod-request.ts';
-import type { StoryRun } from './run.ts';
+import { setKubectlCommand, type StoryRun } from './run.ts';
 import { narrateEnding, type StepDraft, type NarrationContext } from './narration.ts';
 import { narrateWait } from './waits.ts';
 
 /** kubectl's exit code after Ctrl-C. */
 const INTERRUPTED = '130';
-
-/** What kubectl says on stderr while all is well. */
-const NO_ERROR = /^(Warning: |No resources found|Defaulted container|[IW]\d{4} )/;
 
 /** Questions whose exit code 1 is an answer. */
 const ANSWERS: ReadonlyMap<string, string> = new Map([
@@ -27,17 +26,28 @@ function narrateExitCode(
 ): void {
   const answer = ANSWERS.get(run.verb);
   if (answer !== undefined) return narrateEnding(telling, run, 'done', { ...base, text: answer });
-  const why = run.error === '' ? 'refused-code' : 'refused-failed';
+  const why = run.failure === undefined ? 'refused-code' : 'refused-failed';
   narrateEnding(telling, run, 'refused', { ...base, text: 'refused-code', why, params: { code } });
+}
+
+/** Log events and requests carry the reports of the line's programs. */
+export function onCalls(run: StoryRun, { programs }: HopEvent | LogEvent): void {
+  for (const call of programs?.calls.filter(({ prompt }) => prompt > run.root) ?? []) {
+    run.program ||= call.command;
+    if (call.id === run.errorBy && call.exitCode) run.failure = { call, cause: run.errorCause };
+    if (run.verb !== '' || run.hasAsked || !isKubectl(call)) continue;
+    setKubectlCommand(run, resultOf(call, 'help') ? 'kubectl help' : call.command);
+    run.dryRun = (call.flags['dry-run'] ?? '') as StoryRun['dryRun'];
+  }
 }
 
 /** kubectl says something, and at last how it ended. */
 export function onLog(telling: NarrationContext, run: StoryRun, event: LogEvent): void {
-  if (event.stream === 'stderr' && !NO_ERROR.test(event.text)) {
-    run.error = event.text;
-    // Helm tolerates many refusals, and has errors of its own.
-    run.errorCause = run.verb === '' ? undefined : run.refusal?.cause;
+  if (event.stream === 'stderr') {
+    run.errorBy = event.programs?.pieces.at(-1)?.by;
+    run.errorCause = run.refusal?.cause;
   }
+  onCalls(run, event);
   if (event.stream === 'prompt') run.command = `commands/${event.id}`;
   if (event.stream === 'shell') run.isInside = event.text !== '';
   if (event.stream === 'exit') onExit(telling, run, event);
@@ -61,9 +71,9 @@ function onExit(telling: NarrationContext, run: StoryRun, event: LogEvent): void
   };
   if (event.text === INTERRUPTED)
     return narrateEnding(telling, run, 'done', { ...base, text: 'interrupted' });
-  if (run.error === '' || (run.verb === '' && !isOwnRefusal(run.error)))
-    return narrateExitCode(telling, run, event, base);
-  const { text, params, isOpen } = explainKubectlError(run.error, run.errorCause, run.hasAsked);
+  const explained = run.failure && explainKubectlError(run.failure.call, run.failure.cause, run.hasAsked);
+  if (explained === undefined) return narrateExitCode(telling, run, event, base);
+  const { text, params, isOpen } = explained;
   const isUnsure = isOpen && run.subject !== '';
   narrateEnding(telling, run, isUnsure ? 'waits' : 'refused', {
     ...base,

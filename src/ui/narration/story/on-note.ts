@@ -1,8 +1,7 @@
-import { startsWithHelm } from '../../../protocol/helm.ts';
 import type { HopEvent, NoteEvent } from '../../../protocol/trace.ts';
 import { partName } from '../captions/caption-names.ts';
-import { kubectlSubcommandOf, newRun, type StoryRun } from './run.ts';
-import { narrateEnding, hasCaption, type StepDraft, narrate, type NarrationContext } from './narration.ts';
+import { newRun, setKubectlCommand, type StoryRun } from './run.ts';
+import { narrateEnding, type StepDraft, narrate, type NarrationContext } from './narration.ts';
 
 const baseOf = (event: NoteEvent): Pick<StepDraft, 'atUs' | 'untilUs' | 'event' | 'subject'> => ({
   atUs: event.atUs,
@@ -17,18 +16,13 @@ export function onAction(telling: NarrationContext, event: NoteEvent): void {
   // Ctrl-C and the editor's requests belong to the line that is running.
   if (line === '^C' || 'editor' in event.params) return;
   const mark = String(event.params['run'] ?? '');
-  const isHelm = startsWithHelm(line);
-  const [verb, detail] = isHelm ? ['', ''] : kubectlSubcommandOf(line);
-  const run = newRun(event.id, 'line', verb, mark, detail);
-  const dry = /\s--dry-run(?:=(client|server))?(?:\s|$)/.exec(line);
-  if (dry !== null) run.dryRun = dry[1] === 'server' ? 'server' : 'client';
+  const run = newRun(event.id, 'line', '', mark);
+  // A real kubectl names its command, without arguments, in a header.
+  if (mark !== '') setKubectlCommand(run, line);
   telling.memory.runs.set(event.id, run);
   if (mark !== '') telling.memory.terminals.set(mark, event.id);
   telling.memory.quietAtUs = event.atUs;
-  const isHttpClient = verb === '' && /^(curl|wget) /.test(line);
-  const own = run.isQuestion ? 'ask-question' : `ask-${isHelm ? 'helm' : isHttpClient ? 'http' : run.verb}`;
-  const text = hasCaption(own) ? own : 'ask';
-  narrate(telling, run, { ...baseOf(event), moment: 'ask', text, lights: ['kubectl'] });
+  narrate(telling, run, { ...baseOf(event), moment: 'ask', text: 'ask', lights: ['kubectl'] });
 }
 
 /** A machine joins the cluster, or is taken away. */

@@ -1,4 +1,5 @@
 import type { EventId } from '../../../protocol/ids.ts';
+import type { ProgramCall } from '../../../protocol/program-call.ts';
 import type { RefusalCause } from '../../../protocol/refusal-cause.ts';
 import type { NoteEvent } from '../../../protocol/trace.ts';
 import type { Ending } from '../story-step.ts';
@@ -24,7 +25,9 @@ export interface StoryRun {
   readonly root: EventId;
   readonly kind: 'line' | 'fault' | 'own';
   /** run, create, delete, get …; empty if no line was typed, or none for kubectl. */
-  readonly verb: string;
+  verb: string;
+  /** The first program of its line. */
+  program: string;
   /** kubectl only reads for it: get, describe, logs … A line of several commands stops being one at its first wish. */
   isQuestion: boolean;
   /** Marks one start of a real kubectl, which says neither what it prints nor how it ends; else empty. */
@@ -55,11 +58,13 @@ export interface StoryRun {
   command: string;
   /** A write that kubectl has no response to yet. It is narrated early if a component reacts to it first. */
   unconfirmedWrite: UnconfirmedWrite | undefined;
-  /** What kubectl said last on stderr. */
-  error: string;
+  /** The call that printed last on stderr. */
+  errorBy: number | undefined;
+  /** The latest call that has printed there and failed, with the `errorCause` of that time. */
+  failure: { readonly call: ProgramCall; readonly cause: RefusalCause | undefined } | undefined;
   /** The latest refusal that kubectl got, unless a later response has made up for it. */
   refusal: { readonly subject: string; readonly cause: RefusalCause } | undefined;
-  /** The cause of that refusal when kubectl printed `error`. */
+  /** The cause of that refusal when `errorBy` printed. */
   errorCause: RefusalCause | undefined;
   /** Number of the last chapter that was told. */
   chapter: number;
@@ -93,22 +98,12 @@ const QUESTIONS = new Set([
   'events',
 ]);
 
-/** Flags that stand before the verb, with a value behind them. */
-const WITH_VALUE = new Set(['-n', '--namespace', '--context', '--as', '--as-group', '--as-uid']);
-
-/** kubectl as the name of a command, and not as an argument of `echo` or `which`, up to that command's end. */
-const KUBECTL_CALL =
-  /(?:^|[|;&({`\n]|\s(?:do|then|else)\s)\s*(?:\w+=\S*\s+)*(?:(?:watch|xargs|time|timeout|sudo|ssh|if|while|until)\s[^|;&\n]*?)?(?<![\w=/-])k(?:ubectl)?(?=\s|$)([^|;&()<>\n]*)/;
-
-/** The subcommand of the first kubectl in a line, and the word after it. Empty if kubectl is not called. */
-export function kubectlSubcommandOf(line: string): readonly [verb: string, detail: string] {
-  // The text of a here-document is data.
-  const [, args] = KUBECTL_CALL.exec(line.replace(/(<<[^\n]*)\n[^]*/, '$1')) ?? [];
-  if (args === undefined) return ['', ''];
-  const [verb = 'help', detail = ''] = (args.match(/\S+/g) ?? []).filter(
-    (word, i, all) => !word.startsWith('-') && !WITH_VALUE.has(all[i - 1] ?? ''),
-  );
-  return [verb, detail];
+/** `command` is such as `kubectl rollout status`. */
+export function setKubectlCommand(run: StoryRun, command: string): void {
+  const [program, verb = '', detail] = command.split(' ');
+  if (program !== 'kubectl') return;
+  run.verb = verb;
+  run.isQuestion = QUESTIONS.has(verb) || QUESTIONS.has(`${verb} ${detail}`);
 }
 
 /** Something comes of a run that had ended: it goes on, towards what is given it from now on. */
@@ -140,18 +135,13 @@ export function followWorkload(runs: ReadonlyMap<EventId, StoryRun>, run: StoryR
   takeOverGoal(runs, run, workload);
 }
 
-export function newRun(
-  root: EventId,
-  kind: StoryRun['kind'],
-  verb = '',
-  terminal = '',
-  detail = '',
-): StoryRun {
+export function newRun(root: EventId, kind: StoryRun['kind'], verb = '', terminal = ''): StoryRun {
   return {
     root,
     kind,
     verb,
-    isQuestion: QUESTIONS.has(verb) || QUESTIONS.has(`${verb} ${detail}`),
+    program: '',
+    isQuestion: false,
     terminal,
     goals: new Map(),
     said: new Set(),
@@ -167,7 +157,8 @@ export function newRun(
     isInside: false,
     command: '',
     unconfirmedWrite: undefined,
-    error: '',
+    errorBy: undefined,
+    failure: undefined,
     refusal: undefined,
     errorCause: undefined,
     chapter: 0,

@@ -1,6 +1,5 @@
 import { lastDecisionOf } from '../decision/last-decision.ts';
 import type { Event } from '../../../kube/types/event.ts';
-import type { Pod } from '../../../kube/types/pod.ts';
 import type { ObjectEvent, PhaseEvent, TraceEvent } from '../../../protocol/trace.ts';
 import { partOfProgram } from '../../../protocol/external-program.ts';
 import { objectName } from '../captions/caption-names.ts';
@@ -144,8 +143,8 @@ export function narrateUnschedulable(
     if (reason !== undefined) byReason.set(reason, [...(byReason.get(reason) ?? []), node.name]);
   }
   const reasons = [...byReason].map(([reason, nodes]) => `${nodeList(nodes)}: ${reason}`).slice(0, 3);
-  // Where no node was looked at, the reason is the Pod's own.
-  const own = /available: (.+?)\.(?: |$)/.exec(decision?.message ?? '')?.[1] ?? '';
+  // Where no node was looked at, the scheduler's first sentence is quoted.
+  const own = decision?.message.replace(/\.(?: .*)?$/s, '') ?? '';
   const said = reasons.join('; ') || own;
   const wait = {
     text: said === '' ? 'wait-room' : 'wait-fit',
@@ -224,21 +223,6 @@ export function narrateSetupFailure(telling: NarrationContext, event: ObjectEven
   );
 }
 
-/** The kubelet reports a failed probe only in an Event. */
-function isKilledByProbe({ trace }: NarrationContext, key: string, us: number): boolean {
-  const {
-    namespace = '',
-    name = '',
-    uid,
-  } = (trace.objectAt(key, us)?.object as Pod | undefined)?.metadata ?? {};
-  const killing = trace
-    .objectsAt(us, `events/${namespace}/${name}.`)
-    .map(({ object }) => object as Event)
-    .findLast(({ reason, involvedObject }) => reason === 'Killing' && involvedObject.uid === uid);
-  // A kill for any other reason has the same `reason`, and says "Stopping container NAME".
-  return /^Container \S+ failed \w+ probe/.test(killing?.message ?? '');
-}
-
 /** A Pod that was told to run was asked to stop, and nobody had deleted it. */
 export function narrateRestart(
   telling: NarrationContext,
@@ -249,7 +233,6 @@ export function narrateRestart(
   if (run.ending !== 'done' || run.heroes.get('out') !== pod.key || pod.isLeaving) return;
   narrateEnding(telling, run, 'done', {
     text: 'end-restarted',
-    ...(isKilledByProbe(telling, pod.key, atUs) ? { why: 'end-restarted-probe' } : {}),
     params: { object: objectName(pod.key), node: pod.node },
     lights: [pod.key, `nodes/${pod.node}`],
     subject: pod.key,

@@ -1,7 +1,6 @@
 /** The captions and labels of the lost-requests view. */
 import type { TranslatableText } from '../../kit/i18n.ts';
 import type { JournalEntry } from '../../../protocol/action.ts';
-import { kubectlSubcommandOf } from '../../narration/story/run.ts';
 import type { TerminationTiming, RequestCount, RaceOutcome } from './request-analysis.ts';
 
 /** Seconds as one compares them: `0.97`, `4.0`. */
@@ -45,10 +44,10 @@ export function reasonCaption(sides: readonly BranchSummary[]): TranslatableText
   };
 }
 
-/** An act in a word or two, for the chip at its instant: `scale`, `power-off`. */
-export function shortActionLabel(journal: readonly JournalEntry[], atUs: number): string {
+/** An act in a word or two, for the chip at its instant: `scale`, `power-off`. `command` is a line's first call. */
+export function shortActionLabel(journal: readonly JournalEntry[], atUs: number, command = ''): string {
   const action = journal.find((entry) => entry.atUs === atUs)?.action;
-  if (action?.kind === 'kubectl')
-    return kubectlSubcommandOf(action.line)[0] || (action.line.split(' ')[0] ?? '');
+  const [program, verb] = command.split(' ');
+  if (action?.kind === 'kubectl') return (program === 'kubectl' && verb) || (action.line.split(' ')[0] ?? '');
   return action?.kind === 'fault' ? action.fault.kind : (action?.kind ?? '');
 }

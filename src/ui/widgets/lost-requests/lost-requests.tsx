@@ -1,5 +1,6 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { firstCallAt } from '../../trace/program-calls.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { StatusShape } from '../../kit/status-glyph.tsx';
@@ -121,7 +122,7 @@ function Half({ side, shown, at, count, head, us }: HalfProps) {
         {...{ analysis, lanes, us, isLarge }}
         axis={shown.axis}
         perSecond={clientsAt(trace, analysis.zeroUs)?.perSecond ?? 0}
-        act={shortActionLabel(branch.journal, analysis.zeroUs)}
+        act={shortActionLabel(branch.journal, analysis.zeroUs, firstCallAt(trace, analysis.zeroUs)?.command)}
         nodesMax={rows.nodes}
       />
       <BranchTable {...{ title, analysis, lanes, us }} />

@@ -1,0 +1,31 @@
+/** What the programs of a command line have reported. */
+import { type ProgramCall, resultOf } from '../../protocol/program-call.ts';
+import type { TerminalCommand } from './terminal-commands.ts';
+import type { TraceWindow } from './trace-window.ts';
+
+export const isKubectl = ({ command }: ProgramCall): boolean => command.split(' ')[0] === 'kubectl';
+
+/** The latest report of each of the line's kubectl calls. A call is missing until the line prints or exits. */
+export function kubectlCallsOf({ prompt, output, exit }: TerminalCommand): readonly ProgramCall[] {
+  const reports = [...output, exit].flatMap((log) => log?.programs?.calls ?? []);
+  const own = reports.filter((call) => call.prompt === prompt.id && isKubectl(call));
+  return [...new Map(own.map((call) => [call.id, call])).values()];
+}
+
+/** The first program that a line typed at `us` has reported. */
+export function firstCallAt(trace: TraceWindow, us: number): ProgramCall | undefined {
+  const action = trace.notes.find(({ code, atUs }) => code === 'root.action' && atUs === us);
+  const effects = action ? trace.effectsOf(action.id) : [];
+  const calls = effects.flatMap((event) => ('programs' in event && event.programs?.calls) || []);
+  return calls.find(({ prompt }) => prompt > (action?.id ?? 0));
+}
+
+/** Their exit code 1 is an answer. */
+const YES_OR_NO = new Set(['kubectl diff', 'kubectl auth can-i']);
+
+/** kubectl itself has failed. Ctrl-C and the exit code of a command in a container do not count. */
+export function hasKubectlFailed(call: ProgramCall): boolean {
+  const { command, exitCode = 0, results } = call;
+  if (exitCode === 0 || exitCode > 128 || resultOf(call, 'remote-exit')) return false;
+  return !YES_OR_NO.has(command) || exitCode > 1 || results.length > 0;
+}
