@@ -4,7 +4,10 @@ import { isSystemObject } from '../../kube/relations/app.ts';
 import type { Pod } from '../../kube/types/pod.ts';
 import type { Deployment } from '../../kube/types/workload.ts';
 import { type Cited, stored } from '../../protocol/evidence.ts';
-import { SECOND_IN_US } from '../trace/hop-search.ts';
+import { subresourceOfLabel } from '../trace/hop-path.ts';
+import { isWrite, nextHop, SECOND_IN_US } from '../trace/hop-search.ts';
+import { hasKubectlFailed, kubectlCallsOf } from '../trace/program-calls.ts';
+import { commandsIn, type TerminalCommand } from '../trace/terminal-commands.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { clientsAt, isSending, trafficHealthAt } from '../trace/traffic/responses.ts';
 import { lastFaultUsOf } from './fault-story.ts';
@@ -71,19 +74,24 @@ function waitsAt(trace: TraceWindow, us: number): readonly Wait[] {
   return [...deployments, ...pods];
 }
 
-function commandAt(trace: TraceWindow, sinceUs: number, us: number): Outage['command'] {
-  const lines = trace.logsOf('t1', us).filter(({ atUs }) => atUs >= sinceUs);
-  const prompt = lines.findLastIndex(({ stream }) => stream === 'prompt');
-  if (prompt < 0) return undefined;
-  const output = lines.slice(prompt + 1);
-  if (output.length === 0) return 'waits';
-  return output.some(({ stream }) => stream === 'stderr') ? 'fails' : 'succeeds';
+function outcomeOf(command: TerminalCommand): Outage['command'] {
+  if (command.exit === null && command.output.length === 0) return 'waits';
+  const calls = kubectlCallsOf(command);
+  if (calls.length === 0) return undefined;
+  return calls.some(hasKubectlFailed) ? 'fails' : 'succeeds';
 }
 
-function replicasAt(trace: TraceWindow, us: number): number | undefined {
-  const line = trace.logsOf('t1', us).findLast(({ stream }) => stream === 'prompt')?.text ?? '';
-  const [, count] = /\bscale .*--replicas[= ](\d+)/.exec(line) ?? [];
-  return count === undefined ? undefined : Number(count);
+/** What the command has written to a `scale` subresource. */
+function replicasOf(trace: TraceWindow, { prompt, exit }: TerminalCommand): number | undefined {
+  if (exit === null) return undefined;
+  const request = nextHop(
+    trace,
+    prompt,
+    exit.atUs,
+    (hop) => hop.from === 'kubectl' && isWrite(hop) && subresourceOfLabel(hop.label) === 'scale',
+  );
+  const version = request && trace.objectAt(request.subject, exit.atUs);
+  return version && version.atUs >= prompt.atUs ? (version.object as Deployment).spec.replicas : undefined;
 }
 
 const createdCountAt = (trace: TraceWindow, sinceUs: number, us: number): number =>
@@ -100,10 +108,11 @@ export function outageAt(trace: TraceWindow, us: number): Outage | undefined {
   const health = trafficHealthAt(trace, us);
   const isKnown =
     isSending(clientsAt(trace, us)) && health !== 'waiting' && us > sinceUs + FIRST_RESPONSE_IN_US;
+  const command = commandsIn(trace.logsOf('t1', us)).findLast(({ prompt }) => prompt.atUs >= sinceUs);
   return {
     waits: waitsAt(trace, us),
-    command: commandAt(trace, sinceUs, us),
-    replicas: replicasAt(trace, us),
+    command: command && outcomeOf(command),
+    replicas: command && replicasOf(trace, command),
     createdCount: createdCountAt(trace, sinceUs, us),
     users: isKnown ? (health === 'ok' ? 'served' : 'failing') : undefined,
   };

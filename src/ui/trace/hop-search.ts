@@ -14,10 +14,6 @@ export function cardOfPart(part: string): string {
 
 export const lastSegmentOf = (id: string): string => id.slice(id.lastIndexOf('/') + 1);
 
-/** Whether a part is the program in a container of this name. */
-export const isProgram = (part: string, name: string): boolean =>
-  part.startsWith('process/') && part.endsWith(`/${name}`);
-
 type HopTest = (hop: HopEvent) => boolean;
 
 /** Bounds a search in a busy cluster. */

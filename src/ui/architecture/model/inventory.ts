@@ -6,7 +6,7 @@ import { APISERVER } from '../../cluster-model/components/topology.ts';
 import { type PodView, podView } from '../../cluster-model/pods/pod-view.ts';
 import { balancerAddressAt } from '../../cluster-model/traffic/cloud-balancer.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { type ComponentKind, isPodKind, PRODUCT_NAMES, podKindOf } from './components.ts';
+import { type ComponentKind, isPodKind, type PodKind, PRODUCT_NAMES, podKindOf } from './components.ts';
 
 export interface World {
   readonly trace: TraceWindow;
@@ -59,10 +59,12 @@ function component(kind: ComponentKind, id: string, more: Partial<Card> = {}): C
   return { id, kind, name: PRODUCT_NAMES[kind] ?? '', aliases: [], node: '', ...more };
 }
 
-const kindOf = ({ spec }: Pod) => podKindOf(spec.containers[0]?.image ?? '');
+function kindAt({ dynamicComponents }: TraceWindow, { key, pod }: StoredPod, us: number): PodKind {
+  return podKindOf(pod, dynamicComponents.kindAt(dynamicComponents.addonInPod(key, us) ?? '', us));
+}
 
-function podCard({ key, pod }: StoredPod): Card {
-  const [view, kind] = [podView(key, pod, undefined, true), kindOf(pod)];
+function podCard({ key, pod }: StoredPod, kind: PodKind): Card {
+  const view = podView(key, pod, undefined, true);
   const own = { pod: view, node: pod.spec.nodeName ?? '' };
   if (kind === 'dashboard') return component(kind, key, { ...own, aliases: ['browser'] });
   return component(kind, key, kind === 'app' ? { ...own, name: view.name } : own);
@@ -154,8 +156,8 @@ export function inventoryAt(world: World, us: number, pinned: readonly string[] 
   );
   const shownNodes = chooseNodes(machines, controlPlane, pods, onNodes);
   const podCards = pods
-    .filter(({ pod }) => shownNodes.includes(pod.spec.nodeName ?? '') || kindOf(pod) !== 'app')
-    .map(podCard);
+    .filter((one) => shownNodes.includes(one.pod.spec.nodeName ?? '') || kindAt(trace, one, us) !== 'app')
+    .map((one) => podCard(one, kindAt(trace, one, us)));
   const cards = [
     component('karmada', 'karmada', { aliases: clusters.map((name) => `cluster/${name}`) }),
     component('kubectl', 'kubectl'),

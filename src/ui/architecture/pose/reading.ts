@@ -124,7 +124,7 @@ export class Reading {
       const app = card && appIdOf(card);
       const isEntered = ['ingress', 'users'].some((from) => this.#calls.has(`${from}~${app}`));
       const isCalled = [...this.#calls].some(
-        (call) => call.endsWith(`~${app}`) && !call.startsWith('prometheus'),
+        (call) => call.endsWith(`~${app}`) && !call.startsWith('prometheus~'),
       );
       return 2 * Number(isEntered) + Number(isCalled) - Number(card?.pod?.owner.startsWith('Job/'));
     };

@@ -1,4 +1,6 @@
 /** Karmada divides a Deployment among its members. It reads the trace of all clusters. */
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { appOf } from '../../../kube/relations/app.ts';
 import { clusterOf, localName } from '../../../protocol/cluster-id.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { isWrite, lastHop, lastSegmentOf, nextHop } from '../../trace/hop-search.ts';
@@ -6,6 +8,11 @@ import { type StorylineReader, stepOf } from './step.ts';
 
 const replicasOf = (trace: TraceWindow, key: string, us: number): number =>
   (trace.objectAt(key, us)?.object as { spec?: { replicas?: number } } | undefined)?.spec?.replicas ?? 0;
+
+function isPodOf(trace: TraceWindow, key: string, app: string): boolean {
+  const object = trace.objectHistory(key)[0]?.object as KubeObject | undefined;
+  return object?.kind === 'Pod' && appOf(object).name === app;
+}
 
 export const federationStoryline =
   (members: readonly string[]): StorylineReader =>
@@ -54,7 +61,8 @@ export const federationStoryline =
       trace,
       first,
       nowUs,
-      ({ verb, to, subject }) => verb === 'ADDED' && to.includes(':kubelet/') && subject.includes(name),
+      ({ verb, to, subject }) =>
+        verb === 'ADDED' && to.includes(':kubelet/') && isPodOf(trace, subject, name),
     );
     const own = { params, stops: ['karmada'] };
     return [

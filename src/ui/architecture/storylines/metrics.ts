@@ -10,14 +10,7 @@ import { countUpTo } from '../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { frontPodAt } from '../model/recent-calls.ts';
 import { appNameOf } from './requests.ts';
-import {
-  cardOfPart,
-  deliveryTo,
-  responseTo,
-  isProgram,
-  lastHop,
-  SECOND_IN_US,
-} from '../../trace/hop-search.ts';
+import { cardOfPart, deliveryTo, responseTo, lastHop, SECOND_IN_US } from '../../trace/hop-search.ts';
 import { type Step, type StorylineReader, stepOf } from './step.ts';
 
 const SCRAPE_WINDOW_IN_SECONDS = 30;
@@ -33,7 +26,10 @@ function chooseScrape(trace: TraceWindow, beginUs: number, nowUs: number): HopEv
       beginUs,
       SCRAPE_WINDOW_IN_SECONDS,
       (hop) =>
-        hop.verb === 'GET' && hop.label === '/metrics' && isProgram(hop.from, 'prometheus') && test(hop),
+        hop.verb === 'GET' &&
+        hop.label === '/metrics' &&
+        trace.dynamicComponents.kindAt(hop.from, hop.atUs) === 'prometheus' &&
+        test(hop),
     );
   const hasFailed = (hop: HopEvent) => {
     const code = responseTo(trace, hop, beginUs)?.verb;

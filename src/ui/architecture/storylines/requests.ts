@@ -10,14 +10,7 @@ import { viewStateDetailOf } from '../../cluster-model/components/view-state-det
 import { clientsAt } from '../../trace/traffic/responses.ts';
 import { hostAndPort, serviceForAddress, servicesAt } from '../../trace/traffic/services.ts';
 import { CLIENTS, isHandshake } from '../../trace/traffic/traffic-log.ts';
-import {
-  cardOfPart,
-  deliveriesAfter,
-  isProgram,
-  lastHop,
-  lastSegmentOf,
-  SECOND_IN_US,
-} from '../../trace/hop-search.ts';
+import { cardOfPart, deliveriesAfter, lastHop, lastSegmentOf, SECOND_IN_US } from '../../trace/hop-search.ts';
 import { lastFaultUsOf } from '../fault-story.ts';
 import { type Step, type StorylineReader, stepOf } from './step.ts';
 
@@ -117,15 +110,16 @@ function callStepsOf(trace: TraceWindow, hop: HopEvent, entrance: string): reado
       facts: { name, serviceIp: address },
     });
   }
+  const isIngress = (part: string) => trace.dynamicComponents.kindAt(part, hop.atUs) === 'ingress';
   if (hop.from === CLIENTS)
-    return isProgram(hop.to, 'controller')
+    return isIngress(hop.to)
       ? stepOf(hop, 'ingress', {
           params,
           facts: { host: clientsAt(trace, hop.atUs)?.host, request: params.request },
         })
       : serviceStepsOf(trace, hop, entrance, params);
   // The Ingress controller connects to a Pod's own address.
-  if (isProgram(hop.from, 'controller'))
+  if (isIngress(hop.from))
     return stepOf(hop, 'route', {
       params,
       pinned: [to],

@@ -11,9 +11,10 @@ import { schedulingCyclesOf } from '../../narration/decision/cycles.ts';
 import { verbWithReason } from '../../narration/event-text.ts';
 import { clusterAt } from '../../replay/parts/places.ts';
 import { raftMotions } from '../../story/motions/raft.ts';
+import { programOf } from '../../story/motions/terminal.ts';
 import { PodStory } from '../../story/pod-story.ts';
 import { specOf } from '../../story/poses/fields.ts';
-import { latestCommandContaining } from '../../trace/terminal-commands.ts';
+import { commandsIn } from '../../trace/terminal-commands.ts';
 import { gatesPicture } from '../tour-pictures/apiserver.ts';
 import { reconcilePicture } from '../tour-pictures/controller.ts';
 import { type Replication, replicationPicture } from '../tour-pictures/etcd.ts';
@@ -40,7 +41,8 @@ export function readGates(source: Source): Picture | undefined {
 
 export function readExchange(source: Source): Picture | undefined {
   const [{ trace, scaledUs }, creation] = [source, creationOf(source)];
-  const command = latestCommandContaining(trace, scaledUs - 1, 'kubectl create');
+  const call = creation && programOf(creation.write);
+  const command = commandsIn(trace.logsOf('t1', scaledUs)).find(({ prompt }) => prompt.id === call?.prompt);
   const response = creation && trace.answerOf(creation.write.request.id);
   if (creation === undefined || command === undefined || response === undefined) return undefined;
   const { request, object } = creation.write;
@@ -49,7 +51,7 @@ export function readExchange(source: Source): Picture | undefined {
     arrows &&
     exchangePicture({
       arrows,
-      command: command.prompt.text.slice(command.prompt.text.indexOf('kubectl')),
+      command: command.prompt.text,
       output: command.output[0]?.text ?? '',
       method: request.verb,
       path: request.label.split('?')[0] ?? '',

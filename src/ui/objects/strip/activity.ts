@@ -59,7 +59,7 @@ function isWrite(event: TraceEvent): event is HopEvent {
   if (event.kind !== 'hop' || event.role !== 'request' || event.wire !== 'http') return false;
   const { verb, label, from } = event;
   const isApiCall = METHODS.has(verb) && /^\/apis?\//.test(label) && !label.includes('dryRun=');
-  return isApiCall && !from.includes('balancer') && !IGNORED.test(resourceOf(label));
+  return isApiCall && from !== 'load-balancer' && !IGNORED.test(resourceOf(label));
 }
 
 /**
