@@ -29,8 +29,8 @@ export type ObstacleDetail =
     }
   /** `domain` is null if the node lacks the label. */
   | { readonly kind: 'spread'; readonly topologyKey: string; readonly domain: string | null }
-  /** The name of the claim, or of an inline volume. */
-  | { readonly kind: 'volume'; readonly claim: string }
+  /** The name of the claim, or of an inline volume. `isPreFilter`: it is refused before any node is checked. */
+  | { readonly kind: 'volume'; readonly claim: string; readonly isPreFilter?: boolean }
   | { readonly kind: 'host-port'; readonly port: number; readonly pods: readonly string[] }
   | { readonly kind: 'other' };
 

@@ -93,14 +93,16 @@ function volumes(question: Question): Describe {
   const { pod } = question.pod;
   const each = (pod.spec.volumes ?? []).map((volume) => {
     const copy = { ...pod, spec: { ...pod.spec, volumes: [volume] } };
+    const filter = question.plugin.prepare({ ...question.pod, pod: copy }, question.snapshot);
     return {
+      isPreFilter: filter !== null && 'refused' in filter,
       claim: claimNamesOf(copy)[0]?.name ?? volume.name,
       check: ask({ ...question, pod: { ...question.pod, pod: copy } }),
     };
   });
   return (node) => {
-    const alone = each.flatMap(({ claim, check }) =>
-      (check(node) ?? []).map((reason): Detail => ({ kind: 'volume', claim, reason })),
+    const alone = each.flatMap(({ claim, check, isPreFilter }) =>
+      (check(node) ?? []).map((reason): Detail => ({ kind: 'volume', claim, reason, isPreFilter })),
     );
     // Claims can also fail only together, as when they compete for one volume.
     return alone.length > 0 ? alone : claimNamesOf(pod).map(({ name }) => ({ kind: 'volume', claim: name }));

@@ -16,6 +16,7 @@ import type {
   PodStatus,
 } from '../../../kube/types/pod.ts';
 import { jsonEqual, type Condition, type ResourceList } from '../../../kube/json/value.ts';
+import { rejectionMessage } from '../../../kube/pods/rejection.ts';
 import type { CriContainer } from '../../wires/cri.ts';
 import { containerIdOf } from './container-id.ts';
 import type { ContainerView, Env, PodWorker, ProbeKind } from './types.ts';
@@ -332,7 +333,7 @@ export function podStatus(worker: PodWorker, env: Env, terminal = worker.termina
       observedGeneration: worker.pod.metadata.generation ?? 1,
       phase: 'Failed',
       reason,
-      message: `Pod was rejected: ${message ?? ''}`,
+      message: rejectionMessage(message ?? ''),
       startTime: worker.startTime,
       ...(qosClass ? { qosClass } : {}),
     };

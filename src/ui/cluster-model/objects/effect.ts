@@ -33,10 +33,6 @@ const ROUTINE =
 export const isFailing = (object: KubeObject): boolean =>
   object.kind === 'Pod' && ['warning', 'failed'].includes(objectStatus(object)?.glyph ?? '');
 
-/** Its kubelet did not admit it. */
-export const isRejected = ({ status }: Pod): boolean =>
-  status?.message?.startsWith('Pod was rejected') === true;
-
 export const isUnschedulable = (pod: Pod): boolean =>
   conditionOf(pod.status, 'PodScheduled')?.status === 'False';
 

@@ -2,6 +2,7 @@
 import { printedPodStatus } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { keyOf } from '../../../kube/json/value.ts';
+import { isRejected } from '../../../kube/pods/rejection.ts';
 import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
@@ -29,7 +30,6 @@ import { titleBox } from '../../shapes/component.ts';
 import type { IconName } from '../../shapes/icons.ts';
 import { recordBox } from '../../shapes/records/record.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
-import { isRejected } from '../../cluster-model/objects/effect.ts';
 import { nodeId } from '../../shapes/things/node.ts';
 
 export type Admission = 'waiting' | 'admitted' | 'rejected';

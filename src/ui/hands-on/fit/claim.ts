@@ -34,9 +34,9 @@ export interface ClaimView extends Cited {
   readonly reason: string;
 }
 
-/** Reasons that start with "node(s)" are about a node, even if every node has them. */
+/** A Filter's reason is about a node, even if every node has it. */
 export function blockingClaimOf({ nodes }: Explanation): ObstacleOf<'volume'> | undefined {
-  return nodes[0] && ofKind('volume', nodes[0]).find(({ reason }) => !reason.startsWith('node'));
+  return nodes[0] && ofKind('volume', nodes[0]).find(({ isPreFilter }) => isPreFilter);
 }
 
 export function claimViewOf(
@@ -45,8 +45,8 @@ export function claimViewOf(
   { t, trace, us }: { readonly t: Translate; readonly trace: TraceWindow; readonly us: number },
 ): ClaimView {
   const reason = blockingClaimOf(explanation)?.reason;
-  const state = reason === undefined ? 'new' : reason.endsWith('not found') ? 'missing' : 'unusable';
   const key = `persistentvolumeclaims/${explanation.pod.metadata.namespace}/${name}`;
+  const state = reason === undefined ? 'new' : trace.objectAt(key, us) ? 'unusable' : 'missing';
   const found = state === 'unusable' ? evidenceAt(trace, key, us) : absent(key);
   const evidence = state === 'new' ? inferred('supposed') : found;
   return {

@@ -58,9 +58,11 @@ const removalOf = ({ changes }: ActionOutcome): 'evict' | 'stop' =>
 
 /** One sentence: the command's error, the Pods that change, or else its output. */
 export function outcomeNote(outcome: ActionOutcome, t: Translate): Note {
-  const { errors, output, exitCode, isComplete } = outcome;
-  const error = errors.findLast((line) => /^error/i.test(line)) ?? (exitCode ? errors.at(-1) : undefined);
-  if (error !== undefined) return { text: error, tone: 'bad' };
+  const { changes, errors, output, exitCode, isComplete } = outcome;
+  // A drain that a budget refuses keeps retrying, and never exits.
+  const hasFailed = exitCode === null ? isComplete : exitCode !== 0;
+  const error = errors.findLast((line) => /^error/i.test(line)) ?? errors.at(-1);
+  if (hasFailed && error !== undefined) return { text: error, tone: 'bad' };
   const { placed, waiting, removed } = podChangesOf(outcome);
   const failing = placed.filter(isFailing).length;
   const counts = [
@@ -79,9 +81,9 @@ export function outcomeNote(outcome: ActionOutcome, t: Translate): Note {
       : []),
     ...(isComplete ? [] : [t('hands.would.partial')]),
   ];
+  const changesService = changes.some(({ key }) => key.startsWith('services/'));
   return {
-    text:
-      phrases.join('\n') || output.find((line) => line.startsWith('service/')) || t('hands.would.nothing'),
+    text: phrases.join('\n') || (changesService && output[0]) || t('hands.would.nothing'),
     tone: failing + waiting.length + lost.length > 0 ? 'warning' : 'plain',
   };
 }
