@@ -33,5 +33,3 @@ export const isReleaseSecretKey = (key: string): boolean =>
 
 /** Whether a field manager is one of the user's command-line clients. */
 export const isCliManager = (manager: string): boolean => /^(?:kubectl|[Hh]elm$)/.test(manager);
-
-export const startsWithHelm = (line: string): boolean => /^\s*helm(?:\s|$)/.test(line);

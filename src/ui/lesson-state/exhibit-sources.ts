@@ -4,6 +4,7 @@ import type { Exhibit } from '../../protocol/step-view.ts';
 import { latestCommandContaining } from '../trace/terminal-commands.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { podsOf } from '../trace/pods-of.ts';
+import { hasKubectlFailed, kubectlCallsOf } from '../trace/program-calls.ts';
 import { relationsAt } from '../trace/relations-at.ts';
 
 /** The kinds whose names a command or its output may mention, most specific first. */
@@ -21,11 +22,8 @@ function withPods(trace: TraceWindow, us: number, key: string): readonly string[
 
 function sourcesOfOutput(trace: TraceWindow, us: number, { of, marks }: Exhibit): readonly string[] {
   const command = latestCommandContaining(trace, us, of);
+  if (command && kubectlCallsOf(command).some(hasKubectlFailed)) return ['kubectl', 'kube-apiserver'];
   const lines = command?.output.flatMap(({ text }) => text.split('\n')) ?? [];
-  if (
-    lines.some((line) => /^(?:Error from server|error:|The connection to|The \w+ ".*" is invalid)/.test(line))
-  )
-    return ['kubectl', 'kube-apiserver'];
   const marked = lines.filter((line) => marks.length === 0 || marks.some((mark) => line.includes(mark)));
   const words = new Set([command?.prompt.text ?? '', ...marked].flatMap((line) => line.split(/[^\w-]+/)));
   const named = NAMED.flatMap((prefix) => trace.objectsAt(us, prefix))

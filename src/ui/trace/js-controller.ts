@@ -1,8 +1,9 @@
 /** Finds the user's controllers in the trace, and sums up their state. */
-import type { JsControllerDetail } from '../../protocol/addons/extension-controller.ts';
+import type { DelayedKey, JsControllerDetail } from '../../protocol/addons/extension-controller.ts';
 import { EXTENSIONS_NAMESPACE } from '../../protocol/addons/extensions.ts';
 import type { PartId } from '../../protocol/ids.ts';
 import type { Status } from '../../protocol/view-state.ts';
+import { refusalCauseOf } from './api-requests/refusal-cause.ts';
 import type { TraceWindow } from './trace-window.ts';
 
 export const podOfController = (name: string): string => `pods/${EXTENSIONS_NAMESPACE}/${name}`;
@@ -45,24 +46,42 @@ export interface ControllerState {
   readonly reason?: string;
 }
 
-function problemOf({ loadError, caches, delayed }: JsControllerDetail): ControllerState | undefined {
+const CALL_NOTES = new Set(['js-controller.started', 'js-controller.call', 'js-controller.answered']);
+
+/** Whether authorization refused the last call of the key's failed reconcile. */
+function isUnauthorized(trace: TraceWindow, name: string, { key, sinceUs }: DelayedKey): boolean {
+  const part = controllerPartAt(trace, name, sinceUs);
+  const last = trace.notes.findLast(
+    (note) =>
+      note.atUs <= sinceUs && note.part === part && note.params['key'] === key && CALL_NOTES.has(note.code),
+  );
+  const response = last?.code === 'js-controller.answered' ? trace.hopById(last.cause) : undefined;
+  return response !== undefined && refusalCauseOf(trace, response)?.kind === 'authorization';
+}
+
+function problemOf(
+  trace: TraceWindow,
+  { name, loadError, caches, delayed }: JsControllerDetail,
+): ControllerState | undefined {
   if (loadError !== undefined) return { state: 'broken', reason: loadError };
   const { kind: subject, error } = caches.find((cache) => cache.error) ?? {};
   if (error?.reason === 'NoKindMatch') return { state: 'noCrd', subject };
   if (error) return { state: error.code === 403 ? 'forbidden' : 'failing', subject, reason: error.message };
   const failed = delayed.find((one) => one.error);
   if (failed?.error === undefined) return undefined;
-  const { message } = failed.error;
   return {
-    state: / \(403\): .* cannot /.test(message) ? 'forbidden' : 'failing',
+    state: isUnauthorized(trace, name, failed) ? 'forbidden' : 'failing',
     subject: failed.key,
-    reason: message,
+    reason: failed.error.message,
   };
 }
 
-export function controllerStateOf(detail: JsControllerDetail | undefined): ControllerState {
+export function controllerStateOf(
+  trace: TraceWindow,
+  detail: JsControllerDetail | undefined,
+): ControllerState {
   if (detail === undefined) return { state: 'down' };
   const subject = detail.running?.key ?? detail.queue[0];
   const activity = detail.isThrottled ? 'throttled' : subject === undefined ? 'idle' : 'working';
-  return problemOf(detail) ?? { state: detail.phase === 'running' ? activity : 'starting', subject };
+  return problemOf(trace, detail) ?? { state: detail.phase === 'running' ? activity : 'starting', subject };
 }

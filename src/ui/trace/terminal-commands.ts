@@ -23,6 +23,7 @@ export function commandsIn(logs: readonly LogEvent[]): readonly TerminalCommand[
   return commands;
 }
 
+/** For a lesson's `output` exhibit, whose author names the command by a part of its line. */
 export const latestCommandContaining = (
   trace: TraceWindow,
   us: number,

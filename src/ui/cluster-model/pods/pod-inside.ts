@@ -1,5 +1,6 @@
 /** What a Pod consists of on its node, according to the kubelet and the runtime. */
 import type { Pod } from '../../../kube/types/pod.ts';
+import { fullImageOf } from '../../../kube/notation/image-reference.ts';
 import type { PodRow } from '../../../protocol/view-state.ts';
 import { ramp } from '../../diagram/easing.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -43,7 +44,7 @@ export function podInsideAt(trace: TraceWindow, us: number, machine: Machine, ke
   const containers = rows.flatMap(({ name, state, isPulling }) => {
     const actual = runtime.containers.findLast((one) => isOwn(one) && one.name === name)?.state;
     const image = specs.find((one) => one.name === name)?.image ?? '';
-    const pull = isPulling && runtime.pulling.find((one) => one.image.includes(image));
+    const pull = isPulling && runtime.pulling.find((one) => fullImageOf(one.image) === fullImageOf(image));
     const pulled = pull ? Number(ramp(us, pull.sinceUs, Math.max(pull.untilUs, us + 1)).toFixed(2)) : null;
     // The runtime knows first. Why a container has ended, only the kubelet says.
     const isAlive = actual !== undefined && actual !== 'Exited' && actual !== 'Removed';

@@ -24,12 +24,14 @@ function describeMatch(text: string, slices: readonly EndpointRange[]): RuleText
   return /^(?:meta mark set|jump|goto|meta l4proto \S+ dnat) /.test(text) ? ruleSentence('every') : text;
 }
 
-function describeVerdict(text: string): string | undefined {
+function describeVerdict(rule: string): string | undefined {
+  // A Service's name appears in comments, and within the names of chains and sets.
+  const text = rule.replace(/ comment "[^"]*"/, '');
   if (/ dnat /.test(text)) return 'newDestination';
-  if (/masquerade fully-random$|\bmasquerade$/.test(text)) return 'newSource';
-  if (/ vmap @|jump |goto /.test(text)) return undefined;
+  if (/masquerade fully-random$|(?:^| |mark-for-)masquerade$/.test(text)) return 'newSource';
+  if (/ vmap @|(?:^| )(?:jump|goto) /.test(text)) return undefined;
   if (text.includes('meta mark set')) return 'mark';
-  return /\b(accept|drop|reject|return)\b/.exec(text)?.[1] ?? 'count';
+  return /(?:^| )(accept|drop|reject|return)(?: |$)/.exec(text)?.[1] ?? 'count';
 }
 
 export function describeNftablesRule(text: string): RuleDescription {

@@ -60,3 +60,11 @@ test('chains are known by their purpose in all three modes', () => {
   ]);
   expect(chainPurposeOf('PREROUTING')).toBeUndefined();
 });
+
+test.each([
+  'update @affinity-A-default/NAME/tcp/http { ip saddr }',
+  'drop comment "default/NAME has no endpoints"',
+])('the name of a Service is no verdict in %s', (rule) => {
+  const verdicts = ['web', 'reject', 'jump'].map((name) => describeRule(rule.replace('NAME', name)).does);
+  expect(verdicts).toEqual(verdicts.map(() => verdicts[0]));
+});

@@ -28,7 +28,7 @@ export function Results({ extension: { name } }: { readonly extension: Extension
   } = useThrottledAtPlayhead((trace, us) => {
     const detail = controllerDetailAt(trace, name, us);
     return {
-      ...controllerStateOf(detail),
+      ...controllerStateOf(trace, detail),
       count: detail?.reconcileCount ?? 0,
       part: controllerPartAt(trace, name, us) ?? '',
     };

@@ -1,5 +1,7 @@
 /** Reads the pose of the whole cluster from the trace. */
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { controllerOf } from '../../../../kube/api/owner-references.ts';
+import type { KubeObject } from '../../../../kube/json/value.ts';
 import { volumesAt } from '../../../cluster-model/pods/volumes.ts';
 import { cardOfPart, lastHop, SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { allOf, type Evidence, inferred, observed } from '../../../../protocol/evidence.ts';
@@ -89,8 +91,12 @@ function stripOf(moment: Moment): TimeStrip | undefined {
 
 /** A rollback changes only existing ReplicaSets, which has no flight of its own. */
 function withheldBy(trace: TraceWindow, { key, objectKind, atUs }: Flight): readonly string[] {
-  const prefix = `${key.replace('deployments', 'replicasets')}-`;
-  return [key, ...(objectKind === 'Deployment' ? trace.objectsAt(atUs, prefix).map((set) => set.key) : [])];
+  if (objectKind !== 'Deployment') return [key];
+  const [, namespace, name] = key.split('/');
+  const sets = trace
+    .objectsAt(atUs, `replicasets.apps/${namespace}/`)
+    .filter(({ object }) => controllerOf(object as KubeObject)?.name === name);
+  return [key, ...sets.map((set) => set.key)];
 }
 
 /** A command becomes the subject only when its write has reached etcd. */

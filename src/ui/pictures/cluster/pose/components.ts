@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { stateOf } from '../../../../protocol/evidence.ts';
 import { programOfPart } from '../../../../protocol/external-program.ts';
-import { startsWithHelm } from '../../../../protocol/helm.ts';
+import { HELM_NOTE } from '../../../../protocol/helm.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import { GATES_PASSED } from '../../../cluster-model/messages/gates.ts';
 import { CONTROLLER_STATUS, controllerDetailAt, controllerStateOf } from '../../../trace/js-controller.ts';
@@ -128,7 +128,7 @@ export function cardOf(moment: Moment, component: Component, facts: CardFacts): 
 function ownControllerOf(moment: Moment, component: Component): ClientView {
   const { trace, us, t, subjects } = moment;
   const [name, pod] = [component.id.split('/')[3] ?? '', mapElementOf(component.id)];
-  const { state } = controllerStateOf(controllerDetailAt(trace, name, us));
+  const { state } = controllerStateOf(trace, controllerDetailAt(trace, name, us));
   const tone = state === 'down' ? 'bad' : CONTROLLER_STATUS[state] === 'ready' ? 'plain' : 'warning';
   const card = cardOf(moment, component, {
     icon: 'controllers',
@@ -147,10 +147,21 @@ function ownControllerOf(moment: Moment, component: Component): ClientView {
   };
 }
 
+/** Whether the terminal's latest line began by starting Helm. */
+function hasStartedHelm({ trace, us }: Moment, terminal: string): boolean {
+  const prompt = trace.logsOf(terminal, us).findLast(({ stream }) => stream === 'prompt');
+  const effects = prompt ? trace.effectsOf(prompt.cause) : [];
+  return effects.some((event) => event.kind === 'note' && event.code === HELM_NOTE.started);
+}
+
 function terminalOf(moment: Moment, component: Component): ClientView {
   const { trace, us, t } = moment;
   const sessions = viewStateDetailOf(trace.viewStateAt(component.parts[0] ?? '', us), 'kubectl')?.sessions;
-  const { line = '', running = false } = sessions?.findLast((one) => one.running) ?? sessions?.at(-1) ?? {};
+  const {
+    id = '',
+    line = '',
+    running = false,
+  } = sessions?.findLast((one) => one.running) ?? sessions?.at(-1) ?? {};
   const command = (moment.focus?.step.command ?? line)
     .replace(/^(?:kubectl|helm) /, '')
     .slice(0, COMMAND_LENGTH_MAX);
@@ -158,7 +169,7 @@ function terminalOf(moment: Moment, component: Component): ClientView {
   return {
     ...cardOf(moment, component, {
       icon: 'client',
-      name: startsWithHelm(line) ? 'helm' : KUBECTL,
+      name: hasStartedHelm(moment, id) ? 'helm' : KUBECTL,
       description,
     }),
     origin: 'built-in',

@@ -58,7 +58,8 @@ function open() {
     return stepsFrom(fromUs);
   };
   const detailAt = (us = trace.frontierUs) => controllerDetailAt(trace, 'sites', us);
-  return { ...harness, actionOf, wait, run, stepsFrom, detailAt };
+  const stateAt = (us?: number) => controllerStateOf(trace, detailAt(us));
+  return { ...harness, actionOf, wait, run, stepsFrom, detailAt, stateAt };
 }
 
 const scale = (replicas: number) =>
@@ -67,7 +68,7 @@ const said = (steps: readonly StoryStep[]) =>
   steps.map(({ what, why }) => `${t.say(what)} ${t.say(why)}`).join('\n');
 
 describe('a controller for Websites', () => {
-  const { trace, act, actionOf, run, wait, stepsFrom, detailAt, tell, read } = open();
+  const { trace, act, actionOf, run, wait, stepsFrom, detailAt, stateAt, tell, read } = open();
 
   /** Scales the Website, and goes back to hold up one message of the controller's write. */
   function scaleWithDelay(replicas: number, kind: 'request' | 'response', delayInUs: number) {
@@ -78,9 +79,9 @@ describe('a controller for Websites', () => {
 
   test('waits for its CRD, and is then idle', () => {
     run('orrery load sites.js', 8);
-    expect(controllerStateOf(detailAt())).toEqual({ state: 'noCrd', subject: 'Website' });
+    expect(stateAt()).toEqual({ state: 'noCrd', subject: 'Website' });
     run('kubectl apply -f crd.yaml');
-    expect(controllerStateOf(detailAt()).state).toBe('idle');
+    expect(stateAt().state).toBe('idle');
   });
 
   test('has one step for the event, the key, each call and the result', () => {
@@ -180,14 +181,14 @@ describe('a controller for Websites', () => {
     ]);
     expect(said(steps)).toMatch(/Line 5 throws: TypeError[^]*The back-off ends[^]*This is attempt 2/);
     expect(annotationsOf(t, detailAt()).at(-1)).toMatchObject({ line: 5, tone: 'failed' });
-    expect(controllerStateOf(detailAt())).toMatchObject({ state: 'failing', subject: 'default/blog' });
+    expect(stateAt()).toMatchObject({ state: 'failing', subject: 'default/blog' });
   });
 
   test('reports a missing permission', () => {
     expect(said(run(scale(8), 1))).toMatch(
       /line 6 with 403 Forbidden\. cannot delete resource "deployments"/,
     );
-    expect(controllerStateOf(detailAt()).state).toBe('forbidden');
+    expect(stateAt().state).toBe('forbidden');
   });
 
   test('starts again from a list after a crash', () => {
@@ -197,7 +198,7 @@ describe('a controller for Websites', () => {
     wait(15);
     const steps = stepsFrom(fromUs);
     expect(steps.slice(0, 4).map(({ move }) => move.kind)).toEqual(['stop', 'start', 'watch', 'queue']);
-    expect(controllerStateOf(detailAt(steps[0]?.standUs)).state).toBe('down');
+    expect(stateAt(steps[0]?.standUs).state).toBe('down');
   });
 
   test('draws each kind of step beside the Code tab and on a phone', () => {
