@@ -149,7 +149,7 @@ test.each([
   [/prints each new log line/, [RUN, 'logs web -f']],
   [/kubectl exits with an error/, [RUN, 'drain -l kubernetes.io/os=linux']],
   [/code 1. No error was printed/, ['get pods | grep nope']],
-  [/kubectl is done/, [`delete pod nope --ignore-not-found; echo ' --dry-run '`]],
+  [/prints the result/, [`get nodes; echo ' --dry-run '`]],
   [/The command exits with code 1/, [`get nodes; echo 'error: unknown flag: --a' >&2; false`]],
   [/ResourceQuota q has been saved/, ['create quota q --hard=pods=2']],
 ])('a story ends with %s', (ending, lines) => {

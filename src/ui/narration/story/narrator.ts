@@ -125,9 +125,7 @@ export class Narrator {
   #hear(event: TraceEvent): void {
     const root = this.#rootOf(event);
     this.#roots.set(event.id, root);
-    // A timeout can end a command through a background timer, and the story must still end with it.
-    const isError = event.kind === 'hop' && event.to === 'kubectl' && Number(event.verb) >= 400;
-    if (event.background && !isError && !(event.kind === 'log' && event.part === 'kubectl')) return;
+    if (event.background && !mayEndCommand(event)) return;
     if (event.kind === 'note') return this.#onNote(event, root);
     if (event.kind === 'phase' && event.chart === 'raft-role' && event.atUs > BOOT_IN_US)
       return onElection(this.#telling, event);
@@ -238,6 +236,12 @@ export class Narrator {
     } as const;
     narrateLater(this.#telling, { run: run.root, part: '', said });
   }
+}
+
+/** A timeout can end a command through a background timer, and the story must still end with it. */
+function mayEndCommand(event: TraceEvent): boolean {
+  if (event.kind === 'log') return event.part === 'kubectl';
+  return event.kind === 'hop' && event.to === 'kubectl' && Number(event.verb) >= 400;
 }
 
 const isToClient = ({ to, role }: HopEvent): boolean =>
