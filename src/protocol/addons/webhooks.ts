@@ -34,6 +34,16 @@ export type WebhookCalled = {
   readonly server: PartId;
 };
 
+export type WebhookFailure = 'no-service' | 'no-endpoints' | 'refused' | '500';
+
+/** The data of a `WEBHOOK_CALLED` note. Unlike its parameters, kube-apiserver's state does not hold it. */
+export interface WebhookCallFacts {
+  /** Of a Pod, as it is sent. */
+  readonly containers: readonly string[];
+  /** Set if no server can be reached. */
+  readonly failure?: WebhookFailure | undefined;
+}
+
 export type WebhookOutcome =
   | 'allowed'
   | 'patched'
@@ -49,6 +59,10 @@ export type WebhookReturned = WebhookCalled & {
   readonly message: string;
   /** JSON of `PatchLine[]`. */
   readonly patch: string;
+  /** Set if the server's Pod has made the call fail in one of these ways. */
+  readonly failure?: WebhookFailure;
+  /** The names of the containers that the patch adds to a Pod, separated by spaces. */
+  readonly addedContainers?: string;
 };
 
 /** One operation of a JSON patch. `value` is JSON, and may be cut off. */

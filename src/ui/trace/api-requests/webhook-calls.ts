@@ -5,6 +5,7 @@ import {
   WEBHOOK_RETURNED,
   WEBHOOK_REVIEWED,
   type WebhookCalled,
+  type WebhookCallFacts,
   type WebhookReturned,
   type WebhookReviewed,
 } from '../../../protocol/addons/webhooks.ts';
@@ -78,6 +79,9 @@ export const patchOf = ({
 }: {
   readonly result?: Pick<WebhookReturned, 'patch'>;
 }): readonly PatchLine[] => JSON.parse(result?.patch ?? '[]') as readonly PatchLine[];
+
+export const callFactsOf = ({ note }: WebhookCall): WebhookCallFacts =>
+  (note.data as WebhookCallFacts | undefined) ?? { containers: [] };
 
 export const hasFailed = ({ result }: WebhookCall): boolean =>
   result?.outcome === 'failed' || result?.outcome === 'timeout';

@@ -12,6 +12,7 @@ import type {
   Webhook,
   WebhookService,
 } from '../../../../kube/types/webhook.ts';
+import type { WebhookFailure } from '../../../../protocol/addons/webhooks.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import { NOT_A_WEBHOOK, refusedAt } from '../../../wires/admission.ts';
 import type { HttpRequest, HttpResponse } from '../../../wires/http.ts';
@@ -25,13 +26,20 @@ interface Endpoint {
   readonly port: number;
 }
 
-/** A string is the error. */
-function resolveEndpoint(env: Env, { namespace = '', name = '', port }: WebhookService): Endpoint | string {
+interface Unresolved {
+  readonly error: string;
+  readonly failure?: WebhookFailure;
+}
+
+function resolveEndpoint(
+  env: Env,
+  { namespace = '', name = '', port }: WebhookService,
+): Endpoint | Unresolved {
   const service = cacheFor(env, 'services/specs').objects.get(`${namespace}/${name}`) as Service | undefined;
-  if (service === undefined) return `service "${name}" not found`;
-  if (service.spec.type === 'ExternalName') return 'unsupported service type "ExternalName"';
+  if (service === undefined) return { error: `service "${name}" not found`, failure: 'no-service' };
+  if (service.spec.type === 'ExternalName') return { error: 'unsupported service type "ExternalName"' };
   const servicePort = service.spec.ports?.find((one) => one.port === port);
-  if (servicePort === undefined) return `no service port ${port} found for service "${name}"`;
+  if (servicePort === undefined) return { error: `no service port ${port} found for service "${name}"` };
   const slices = cacheFor(env, 'endpointslices').objects.range(`${namespace}/`, prefixEnd(`${namespace}/`));
   const ready = slices.flatMap(([, slice]) => {
     const { metadata, endpoints, ports } = slice as EndpointSlice;
@@ -45,7 +53,9 @@ function resolveEndpoint(env: Env, { namespace = '', name = '', port }: WebhookS
         port: target,
       }));
   });
-  return ready.length === 0 ? `no endpoints available for service "${name}"` : env.context.random.pick(ready);
+  return ready.length === 0
+    ? { error: `no endpoints available for service "${name}"`, failure: 'no-endpoints' }
+    : env.context.random.pick(ready);
 }
 
 /** The program that listens in a Pod: preferably that of the container that declares the port. */
@@ -76,6 +86,7 @@ export interface Route {
   readonly server?: PartId;
   /** The result if no response comes. */
   readonly otherwise: WebhookReply;
+  readonly failure?: WebhookFailure | undefined;
 }
 
 const programGap = (pod: string) => ({ gap: `the webhook's program in Pod ${pod} is not simulated` });
@@ -85,7 +96,8 @@ export function routeOf(env: Env, hook: Webhook): Route {
   if (service === undefined)
     return { otherwise: { gap: `${url} is outside the simulated cluster, and is never called` } };
   const endpoint = resolveEndpoint(env, service);
-  if (typeof endpoint === 'string') return { otherwise: transportFailure(hook, endpoint) };
+  if ('error' in endpoint)
+    return { otherwise: transportFailure(hook, endpoint.error), failure: endpoint.failure };
   const { pod, port, address } = endpoint;
   if (pod === undefined) return { otherwise: { gap: `${address} is not a Pod, and is never called` } };
   const server = serverIn(env, pod, port);
@@ -96,7 +108,8 @@ export function routeOf(env: Env, hook: Webhook): Route {
   if (kind || env.config.programOf === undefined)
     return { endpoint, otherwise: programGap(pod.metadata.name ?? '') };
   const isSilent = !env.context.hasPower(pod.spec.nodeName ?? '');
-  return { endpoint, otherwise: transportFailure(hook, isSilent ? TIMED_OUT : refusedAt(address)) };
+  if (isSilent) return { endpoint, otherwise: transportFailure(hook, TIMED_OUT) };
+  return { endpoint, otherwise: transportFailure(hook, refusedAt(address)), failure: 'refused' };
 }
 
 export function requestOf(id: number, hook: Webhook, address: string, review: AdmissionReview): HttpRequest {

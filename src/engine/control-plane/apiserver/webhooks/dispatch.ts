@@ -5,12 +5,15 @@
 import type { SortedMap } from '../../../../base/collections/sorted-map.ts';
 import { jsonEqual, type KubeObject } from '../../../../kube/json/value.ts';
 import { randomUid } from '../../../../kube/notation/names.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
 import type { WebhookConfiguration, WebhookPhase } from '../../../../kube/types/webhook.ts';
 import {
   type PatchLine,
   WEBHOOK_CALLED,
   WEBHOOK_RETURNED,
   type WebhookCalled,
+  type WebhookCallFacts,
+  type WebhookFailure,
   type WebhookReturned,
 } from '../../../../protocol/addons/webhooks.ts';
 import { refusedAt } from '../../../wires/admission.ts';
@@ -66,6 +69,8 @@ export function planWebhooks(
   };
 }
 
+type ContainerList = 'initContainers' | 'containers';
+
 const planOf = (call: Call) => call.plan as WebhookPlan;
 const withPlan = (call: Call, fields: Partial<WebhookPlan>) =>
   callWith(call, { plan: { ...planOf(call), ...fields } });
@@ -82,6 +87,15 @@ function targetOf({
     node: 'gap' in otherwise ? '' : (spec.nodeName ?? ''),
     server,
   };
+}
+
+/** Empty for anything but a Pod. It is not validated yet. */
+function containersOf(
+  object: KubeObject | null | undefined,
+  ...lists: readonly ContainerList[]
+): readonly string[] {
+  const spec = object?.kind === 'Pod' ? (object as Partial<Pod>).spec : undefined;
+  return lists.flatMap((list) => spec?.[list] ?? []).flatMap((container) => container?.name ?? []);
 }
 
 function send(
@@ -114,7 +128,11 @@ function send(
     subject: subjectOfCall(call),
     ...targetOf(route),
   };
-  const cause = context.note(WEBHOOK_CALLED, note);
+  const facts: WebhookCallFacts = {
+    containers: containersOf(object ?? old, 'containers'),
+    failure: route.failure,
+  };
+  const cause = context.note(WEBHOOK_CALLED, note, facts);
   const address = endpoint?.address ?? '';
   if (server !== undefined) {
     const body = requestOf(id, hook, address, review);
@@ -180,10 +198,16 @@ export function callWebhooks(env: Env, call: Call, afterInUs: number, fromState:
   return undefined;
 }
 
+function failureOf(event: WebhookEvent): WebhookFailure | undefined {
+  if (event === 'refused') return event;
+  return typeof event === 'object' && event.kind === 'response' && event.code === 500 ? '500' : undefined;
+}
+
 function traceVerdict(
   { context }: Env,
-  { note }: WebhookCall,
-  { outcome, message = '', patch = [] }: Verdict,
+  { note, object }: WebhookCall,
+  { outcome, message = '', patch = [], changes }: Verdict,
+  failure: WebhookFailure | undefined,
 ): void {
   const cut = (text: unknown) => String(text).slice(0, TEXT_LENGTH_MAX);
   const lines = patch.slice(0, PATCH_LINES_MAX).map(
@@ -193,7 +217,18 @@ function traceVerdict(
       value: cut(JSON.stringify(value) ?? ''),
     }),
   );
-  const returned: WebhookReturned = { ...note, outcome, message: cut(message), patch: JSON.stringify(lines) };
+  const sent = containersOf(object, 'initContainers', 'containers');
+  const added = containersOf(changes?.object, 'initContainers', 'containers').filter(
+    (name) => !sent.includes(name),
+  );
+  const returned: WebhookReturned = {
+    ...note,
+    outcome,
+    message: cut(message),
+    patch: JSON.stringify(lines),
+    ...(failure && { failure }),
+    ...(added.length > 0 && { addedContainers: added.join(' ') }),
+  };
   context.note(WEBHOOK_RETURNED, returned);
 }
 
@@ -218,7 +253,7 @@ export function onWebhookEvent(
   const plan = planOf(flight.call);
   env.context.cancel(WEBHOOK_TIMER + sent.id);
   const verdict = verdictOf(flight.call, sent, replyTo(sent, event));
-  traceVerdict(env, sent, verdict);
+  traceVerdict(env, sent, verdict, failureOf(event));
   const next = callWith(flight.call, {
     ...verdict.changes,
     warnings: [...flight.call.warnings, ...(verdict.warnings ?? [])],

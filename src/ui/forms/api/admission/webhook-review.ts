@@ -7,16 +7,17 @@ import { WEBHOOK_RETURNED } from '../../../../protocol/addons/webhooks.ts';
 import { citePod } from '../../../cluster-model/pods/pod-evidence.ts';
 import { allOf, type Evidence, observed } from '../../../../protocol/evidence.ts';
 import {
+  callFactsOf,
   patchOf,
   shortPatchLine,
   type WebhookCall,
   webhookCallsAt,
 } from '../../../trace/api-requests/webhook-calls.ts';
-import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { latestCommand } from '../../../trace/latest-command.ts';
 import { specOf } from '../../../story/poses/fields.ts';
 import type { Reading } from './declaration.ts';
 
-const ADDED_CONTAINER = /^\+ (?:initC|c)ontainers: /;
+const CONTAINER_PATH = /^\/spec\/(?:initC|c)ontainers(?:\/[^/]+)?$/;
 
 /** An object with what the webhook has done to it. */
 export interface Reviewed {
@@ -67,19 +68,15 @@ function messagesOf(
 }
 
 export function reviewedOf(reading: Reading, call: WebhookCall): Reviewed {
-  const { cluster, trace } = reading;
-  const object = cluster.get(call.subject);
-  const lines = patchOf(call).map(shortPatchLine);
-  const added = lines
-    .filter((line) => ADDED_CONTAINER.test(line))
-    .map((line) => line.replace(ADDED_CONTAINER, ''));
-  // The trace has no body for a rejected Pod, but kubectl run names the container after it.
-  const isRun = latestCommandContaining(trace, call.note.atUs, '')?.prompt.text.includes(
-    ` run ${call.name} `,
-  );
-  const sent = isRun && call.kind === 'Pod' ? [call.name] : [];
-  const all = object?.kind === 'Pod' ? (object as Pod).spec.containers.map(({ name }) => name) : sent;
-  const otherChanges = lines.filter((line) => !ADDED_CONTAINER.test(line));
+  const object = reading.cluster.get(call.subject);
+  const added = call.result?.addedContainers?.split(' ') ?? [];
+  const all =
+    object?.kind === 'Pod'
+      ? (object as Pod).spec.containers.map(({ name }) => name)
+      : callFactsOf(call).containers;
+  const otherChanges = patchOf(call)
+    .filter(({ op, path }) => !(added.length > 0 && op === 'add' && CONTAINER_PATH.test(path)))
+    .map(shortPatchLine);
   return {
     call,
     ...messagesOf(reading, call),
@@ -118,7 +115,7 @@ const isHeldBack = (reading: Reading): boolean =>
 
 /** The picture of a configuration drops a call once the user has run another command. */
 const isCurrent = ({ trace, us, key }: Reading, { note }: WebhookCall): boolean =>
-  key === '' || note.atUs >= (latestCommandContaining(trace, us, '')?.prompt.atUs ?? 0);
+  key === '' || note.atUs >= (latestCommand(trace, us)?.prompt.atUs ?? 0);
 
 /** Without a configuration's key, it is about the call that the step names by its uid, or else the latest. */
 export function webhookReviewOf(reading: Reading): WebhookReview | undefined {
