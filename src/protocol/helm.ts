@@ -1,8 +1,8 @@
 /** What helm records in the trace about its work in the client, which no request shows. */
 
 /**
- * The codes of its notes. All have the param `terminal`. `revision` and `uninstall` also have `release`, `revision`
- * and `chart`, and a `ReleaseContent` as data. A rollback's `revision` has the revision that it copies as `restored`.
+ * The codes of its notes. All have the param `terminal`. `revision` and `uninstall` also have `release`, `namespace`,
+ * `revision` and `chart`, and a `ReleaseContent` as data. A rollback's `revision` has the revision that it copies as `restored`.
  */
 export const HELM_NOTE = {
   started: 'helm.started',

@@ -79,8 +79,13 @@ function manifestFile(
   const { rows, omittedCount } = excerptOf(content, rowsMax);
   const { path = '', value = '' } = content.values[0] ?? {};
   const filled = `${content.templateLines[path]?.split(':')[0]}: ${value}`;
+  // Of several such lines, some may have the value by chance.
+  const [match, another] = rows.filter(
+    (one) => one.text.replace(/^(?:requests|limits)\./, '') === filled && one.sign !== '-',
+  );
   const size = scale.subject;
-  const line = ({ text: own, sign, template }: ExcerptRow) => {
+  const line = (one: ExcerptRow) => {
+    const { text: own, sign, template } = one;
     if (template !== undefined)
       return bold(
         elide(`${sign} ${own}`.trim(), LETTERS_MAX + 2 * extraLetters),
@@ -89,7 +94,7 @@ function manifestFile(
       );
     return row(
       { padding: [0, scale.padding] },
-      own.replace(/^(?:requests|limits)\./, '') === filled && sign !== '-'
+      one === match && another === undefined
         ? markedLine('release:filled', cut(own, 28 + extraLetters), size)
         : text((own.includes('image: ') ? elide : cut)(`${sign} ${own}`.trim(), 28 + extraLetters), {
             size,

@@ -5,7 +5,6 @@ import { isReleaseSecret, releaseIdOf } from '../../../../kube/relations/helm-re
 import { observed, stored, type Cited } from '../../../../protocol/evidence.ts';
 import { HELM_NOTE, type ReleaseContent } from '../../../../protocol/helm.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
-import { lastHop } from '../../../trace/hop-search.ts';
 import type { Reading } from './declaration.ts';
 
 /** A replay shows the work in the client just before the note about it. */
@@ -39,19 +38,6 @@ export interface Release extends Cited {
   readonly workload: { readonly key: string; readonly object: KubeObject } | undefined;
 }
 
-const SECRETS_PATH = /\/namespaces\/([^/]+)\/secrets/;
-
-/** Helm looks up a release's Secrets before it prepares a revision. */
-function namespaceOf(trace: Reading['trace'], preparedAtUs: number): string {
-  const lookup = lastHop(
-    trace,
-    preparedAtUs,
-    60,
-    ({ from, label }) => from === 'kubectl' && SECRETS_PATH.test(label),
-  );
-  return SECRETS_PATH.exec(lookup?.label ?? '')?.[1] ?? 'default';
-}
-
 /** The key is the release's name, or empty for that of the latest command. */
 export function releaseOf({ trace, cluster, key, us }: Reading): Release | undefined {
   const all = trace.notes.filter(({ code, atUs }) => code.startsWith('helm.') && atUs <= us + LEAD_IN_US);
@@ -64,7 +50,7 @@ export function releaseOf({ trace, cluster, key, us }: Reading): Release | undef
     (one) =>
       one.id > note.id && one.code === HELM_NOTE.exited && one.params['terminal'] === note.params['terminal'],
   );
-  const id = `${namespaceOf(trace, note.atUs)}/${name}`;
+  const id = `${note.params['namespace']}/${name}`;
   const isOwn = (object: unknown) => releaseIdOf(object as KubeObject) === id;
   const revisions = cluster.index
     .list('secrets')
@@ -76,6 +62,7 @@ export function releaseOf({ trace, cluster, key, us }: Reading): Release | undef
           (one) =>
             one.code === HELM_NOTE.revision &&
             one.params['release'] === name &&
+            one.params['namespace'] === note.params['namespace'] &&
             one.params['revision'] === number,
         ) ?? {};
       return {

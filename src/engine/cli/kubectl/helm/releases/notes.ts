@@ -39,7 +39,7 @@ interface Origin {
 
 export function releaseNote(
   kind: 'revision' | 'uninstall',
-  { name, version, chart, config, manifest }: Release,
+  { name, namespace, version, chart, config, manifest }: Release,
   { previous, restored = 0, defaults = chart.values }: Origin = {},
 ): Yield {
   const values = leavesOf(config, defaults);
@@ -52,6 +52,7 @@ export function releaseNote(
   const { metadata } = chart;
   const params = {
     release: name,
+    namespace,
     revision: version,
     chart: `${metadata.name}-${metadata.version}`,
     restored,
