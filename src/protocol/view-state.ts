@@ -78,6 +78,7 @@ export type ViewStateDetail =
   | ControllerManagerDetail
   | KubeletDetail
   | RuntimeDetail
+  | OciToolDetail
   | NodeKernelDetail
   | ProcessDetail
   | ElasticsearchDetail
@@ -495,6 +496,13 @@ export interface ImageRow {
   readonly directories: readonly (readonly [path: string, uid: number, mode: number])[];
 }
 
+/** A write that permissions or a read-only mount have denied to a server at its start. */
+export interface DeniedWrite {
+  readonly path: string;
+  /** What the server logs about it. */
+  readonly message: string;
+}
+
 export interface RuntimeDetail {
   readonly kind: 'runtime';
   readonly name: string;
@@ -518,6 +526,7 @@ export interface RuntimeDetail {
     readonly isStandIn?: boolean;
     /** What its image runs without a command. Absent if the model does not know the image. */
     readonly imageProgram?: string;
+    readonly deniedWrite?: DeniedWrite;
   }[];
   /** The first few files in dynamically provisioned volumes, with shortened contents. Absent if there are none. */
   readonly volumeFiles?: readonly (readonly [path: string, text: string])[];
@@ -528,6 +537,13 @@ export interface RuntimeDetail {
     readonly untilUs: number;
     readonly sizeInBytes: number;
   }[];
+}
+
+/** runc, a shim or conmon. */
+export interface OciToolDetail {
+  readonly kind: 'oci-tool';
+  /** Of the first few containers that run, by `NAMESPACE/POD/CONTAINER`. A sandbox is called `POD`. */
+  readonly pids: Readonly<Record<string, number>>;
 }
 
 /** The kernel of a node: the connections that it opened or translated last, the newest first. */
@@ -700,6 +716,8 @@ export interface LogAgentDetail {
     readonly ackedInBytes: number;
   }[];
   readonly fileCount: number;
+  /** It has the processor `add_kubernetes_metadata`. */
+  readonly addsPodMetadata: boolean;
   readonly queue: { readonly events: number; readonly max: number };
   /** Events that were sent and are not acknowledged. */
   readonly underWay: number;

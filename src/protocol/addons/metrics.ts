@@ -109,6 +109,8 @@ export interface PrometheusDetail {
   readonly kind: 'prometheus';
   readonly upCount: number;
   readonly targetCount: number;
+  /** The first few that it has loaded. */
+  readonly jobs: readonly { readonly name: string; readonly upCount: number; readonly targetCount: number }[];
   /** The first counter in the latest scrape of some Pods in `default`, by the Pod's key. */
   readonly counters: Readonly<Record<string, ScrapedCounter>>;
   /** The alerting rules. */

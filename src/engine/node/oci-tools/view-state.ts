@@ -28,5 +28,13 @@ export const toolViewState = (
   ],
   charts: [],
   timers: [],
-  detail: { kind: 'none' },
+  detail: {
+    kind: 'oci-tool',
+    pids: Object.fromEntries(
+      [...containers.values()]
+        .slice(0, ROWS_MAX)
+        .filter(({ status }) => status === 'running')
+        .map(({ name, pid }) => [name, pid]),
+    ),
+  },
 });

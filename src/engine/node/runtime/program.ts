@@ -1,12 +1,19 @@
+import { named } from '../../../base/graph/named-values.ts';
 import { DECLARE_HINT, STAND_IN_LOG_PREFIX } from '../../../kube/support/stand-ins.ts';
 import type { PartId, PartKind } from '../../../protocol/ids.ts';
+import type { DeniedWrite } from '../../../protocol/view-state.ts';
 import type { Credentials } from '../../os/files/file-system.ts';
 import { fixedResponse, listen, type OnTerm, stderr, stdout, type Step } from '../../os/program-steps.ts';
 import type { Shell } from '../../shell/shell.ts';
 
+/** Only the view state reads it, so its key is a symbol, which the state hash skips. */
+export const DENIED_WRITE = Symbol('denied write');
+named('runtime/DENIED_WRITE', DENIED_WRITE);
+
 /** What a container does: a list of steps, after which it just runs; or a shell. */
 export interface Program {
   readonly steps: readonly Step[];
+  readonly [DENIED_WRITE]?: DeniedWrite;
   /** Null: the process ignores SIGTERM, as PID 1 does without a handler, and only SIGKILL ends it. */
   readonly onTerm: OnTerm | null;
   readonly shell: Shell | null;

@@ -2,6 +2,7 @@
 import { withFields } from '../../../base/collections/copy.ts';
 import { BUG_EXIT_CODE, BUG_NOTICE, reportBug } from '../../../base/bug.ts';
 import { quote } from '../../../base/go/quote.ts';
+import type { DeniedWrite } from '../../../protocol/view-state.ts';
 import type { Catalogue, CatalogueImage, CatalogueProgram, Startup } from '../../os/catalogue.ts';
 import type { Build } from '../../os/declared-images/registry.ts';
 import { clientPromptOf } from '../../os/clients/prompts.ts';
@@ -12,7 +13,16 @@ import { declaredProgram } from './declared-program.ts';
 import { type Files, openFiles, readScript } from './files.ts';
 import { SHELL_OFFICIAL_NAMES } from './known-images/official-images.ts';
 import { withBindings } from './listeners.ts';
-import { ends, fails, finishedTask, isStandIn, type Program, server, standIn } from './program.ts';
+import {
+  DENIED_WRITE,
+  ends,
+  fails,
+  finishedTask,
+  isStandIn,
+  type Program,
+  server,
+  standIn,
+} from './program.ts';
 import type { Launch, StartupEnv } from './servers/launch.ts';
 import { startKnownProgram } from './servers/servers.ts';
 import { versionReplyOf, versionVariablesOf } from './servers/versions.ts';
@@ -135,8 +145,13 @@ function addOnProgram(
  * writes its pid file and the like to `place.files`, which the caller must keep.
  */
 export function programOfArguments(...args: Parameters<typeof chooseProgram>): Program | StartFailure {
+  const [catalogue, argv, image, env, cwd, place, isOpen] = args;
+  const denied: DeniedWrite[] = [];
+  const watched = withFields(place, { onDeniedWrite: (write: DeniedWrite) => void denied.push(write) });
   try {
-    return chooseProgram(...args);
+    const program = chooseProgram(catalogue, argv, image, env, cwd, watched, isOpen);
+    const last = denied.at(-1);
+    return last === undefined || 'error' in program ? program : { ...program, [DENIED_WRITE]: last };
   } catch (error) {
     reportBug(error);
     return fails(stderr(`(Kube Orrery: ${BUG_NOTICE})`), BUG_EXIT_CODE);

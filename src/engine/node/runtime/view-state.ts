@@ -9,6 +9,7 @@ import { podOf } from './answers.ts';
 import { PROVISIONED_ROOT } from './host-paths.ts';
 import { catalogued } from './images.ts';
 import { filesOfImage } from './known-images/image-files.ts';
+import { DENIED_WRITE } from './program.ts';
 import { servesAsStandIn } from './program-parts.ts';
 import { CATALOGUE, type RuntimeConfig, type RuntimeState } from './types.ts';
 import { memoryOf, ownCoresOf } from './usage.ts';
@@ -99,6 +100,7 @@ export function runtimeViewState(config: RuntimeConfig, state: RuntimeState): Vi
         milliCpu: c.info.state === 'RUNNING' ? Math.round(ownCoresOf(state, c) * 1000) : 0,
         ...(servesAsStandIn(c) && { isStandIn: true }),
         ...imageProgramIn(state[CATALOGUE])(c.spec),
+        ...(c.program?.[DENIED_WRITE] && { deniedWrite: c.program[DENIED_WRITE] }),
       })),
       ...(volumeFiles.length > 0 && { volumeFiles }),
       images: [...state.images.values()].map(imageRowIn(state[CATALOGUE])),

@@ -29,7 +29,8 @@ export function logJourneyOf(trace: TraceWindow, line: LogEvent | undefined, us:
     trace,
     line,
     us,
-    ({ verb, label }) => verb === 'read' && label.includes(`/${name}_${namespace}_${container}-`),
+    ({ verb, label }) =>
+      verb === 'read' && label.replace(/-[^-]*$/, '').endsWith(`/${name}_${namespace}_${container}`),
   );
   const shipped = nextHop(trace, read, us, ({ from, verb }) => from === read?.from && verb === 'events');
   const received = deliveryTo(trace, shipped, us);

@@ -81,6 +81,7 @@ export function detailRows(detail: ViewStateDetail, t: Translate): readonly Prop
       ];
     case 'karmada-controller-manager':
     case 'karmada-scheduler':
+    case 'oci-tool':
     case 'node-kernel':
     case 'process':
     case 'clients':

@@ -33,6 +33,9 @@ function detailOf(state: AgentState): LogAgentDetail {
     kind: 'log-agent',
     files: filesOf(state),
     fileCount: files.size,
+    addsPodMetadata: [config, ...(config?.inputs ?? [])].some((one) =>
+      one?.processors.some((processor) => processor.do === 'add_kubernetes_metadata'),
+    ),
     queue: { events: queue.size, max: config?.queueMax ?? 0 },
     underWay: Math.max(0, sentUntil - queue.first),
     server: config?.hosts.join(', ') ?? '',

@@ -1,4 +1,5 @@
 /** What a server finds when it starts, and the checks that can stop it. */
+import type { DeniedWrite } from '../../../../protocol/view-state.ts';
 import type { CatalogueImage } from '../../../os/catalogue.ts';
 import {
   type Credentials,
@@ -31,6 +32,7 @@ export interface StartupEnv {
   readonly isPid1?: boolean;
   /** The user has declared the image. */
   readonly isDeclared?: boolean;
+  readonly onDeniedWrite?: (write: DeniedWrite) => void;
 }
 
 export interface Launch extends StartupEnv {
@@ -75,6 +77,8 @@ const ERRNO: Partial<Record<ErrorCode, number>> = {
   ENAMETOOLONG: 36,
   ELOOP: 40,
 };
+
+const DENIALS: ReadonlySet<ErrorCode> = new Set(['EACCES', 'EROFS']);
 
 export const errnoOf = ({ code }: FileError): number => ERRNO[code] ?? 22;
 
@@ -146,10 +150,13 @@ export function firstFailure(
       fulfil(requirement, files, launch);
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      return requirement.error
+      const message = requirement.error
         .replaceAll('{errno}', String(errnoOf(error)))
         .replaceAll('{reason}', error.message)
         .replaceAll('{path}', () => ('path' in requirement ? requirement.path : ''));
+      if ('path' in requirement && requirement.do !== 'read' && DENIALS.has(error.code))
+        launch.onDeniedWrite?.({ path: requirement.path, message });
+      return message;
     }
   }
   return undefined;

@@ -4,7 +4,15 @@ import type { ImageRow } from '../../../../protocol/view-state.ts';
 import { keep } from '../../parts/fold.ts';
 import type { Reading } from './declaration.ts';
 import type { Message } from '../../parts/containers.ts';
-import { imageIn, isTokenVolume, type PodOnNode, runtimeAt, volumeKindOf } from '../../parts/pod-on-node.ts';
+import {
+  containerRowOf,
+  containerStateOf,
+  imageIn,
+  isTokenVolume,
+  type PodOnNode,
+  runtimeAt,
+  volumeKindOf,
+} from '../../parts/pod-on-node.ts';
 
 const MOUNTS_MAX = 2;
 const WRITABLE_BY_ALL = 0o002;
@@ -25,7 +33,7 @@ export interface Directory {
   readonly note: string;
   readonly isVolume: boolean;
   readonly isWritable: boolean;
-  /** The container's log reports a failed write in it. */
+  /** The container's server was denied a write in it. */
   readonly hasFailed: boolean;
 }
 
@@ -46,8 +54,16 @@ export const securityContextOf = ({ pod, main }: PodOnNode): SecurityContext => 
 
 export const userName = (user: string): string => (user === '0' ? 'root' : user);
 
-function problemOf({ trace, us, t }: Reading, { key, main, row, onNode }: PodOnNode): Message | undefined {
-  const { state, message = '' } = row?.containers.find(({ name }) => name === main.name) ?? {};
+interface Problem extends Message {
+  /** Where a write was denied. */
+  readonly path?: string | undefined;
+}
+
+/** Of a container that has failed for another reason than a server's denied write, the end of its log. */
+function problemOf(reading: Reading, own: PodOnNode): Problem | undefined {
+  const { trace, us, t } = reading;
+  const { key, main, onNode, containers } = own;
+  const { state, message = '' } = containerRowOf(own) ?? {};
   if (state === 'CreateContainerConfigError')
     return {
       title: t('form.security.event'),
@@ -55,17 +71,26 @@ function problemOf({ trace, us, t }: Reading, { key, main, row, onNode }: PodOnN
       isError: true,
       evidence: onNode,
     };
-  const failure = trace
+  const denied = containers.findLast((one) => one.name === main.name && one.deniedWrite)?.deniedWrite;
+  const said = denied?.message.split('\n')[0];
+  const lines = trace
     .logsOf(`${key}/${main.name}`, us)
     .slice(-2)
-    .flatMap((log) => log.text.split('\n').map((line) => ({ log, line })))
-    .findLast(({ line }) => /Permission denied|Read-only file system/.test(line));
+    .flatMap((log) =>
+      log.text
+        .trimEnd()
+        .split('\n')
+        .map((line) => ({ log, line })),
+    );
+  const logged = said === undefined ? undefined : lines.findLast(({ line }) => line.includes(said));
+  const shown = logged ?? (containerStateOf(own, reading).state === 'failing' ? lines.at(-1) : undefined);
   return (
-    failure && {
+    shown && {
       title: t('form.security.log'),
-      lines: [failure.line.replace(/^.*?\] /, '')],
+      lines: [shown.line.replace(/^.*?\] /, '')],
       isError: true,
-      evidence: observed(failure.log),
+      evidence: observed(shown.log),
+      path: logged && denied?.path,
     }
   );
 }
@@ -118,7 +143,7 @@ export function accessOf(reading: Reading, own: PodOnNode): Access {
       .filter(([path]) => volumes.every((volume) => volume.path !== path))
       .map((one) => imageDirectory(reading, one, user, readOnlyRootFilesystem)),
     ...volumes,
-  ].map((one) => ({ ...one, hasFailed: !one.isWritable && problem?.lines[0]?.includes(one.path) === true }));
+  ].map((one) => ({ ...one, hasFailed: !one.isWritable && `${problem?.path}/`.startsWith(`${one.path}/`) }));
   const mounts = keep(
     directories.filter(({ isVolume }) => isVolume),
     MOUNTS_MAX,

@@ -1,5 +1,6 @@
 /** From an image to a process: the runtime's tools, the sandbox's namespaces, and the node's one kernel. */
 import { keyOf } from '../../../../kube/json/value.ts';
+import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { latestHop, together } from '../../parts/sources.ts';
 import { inferred, observed, observedAll, stateOf, type Evidence } from '../../../../protocol/evidence.ts';
@@ -88,12 +89,12 @@ function changeOf(own: PodOnNode, before: PodOnNode | undefined): Scene['change'
 function processesOf(reading: Reading, own: PodOnNode, sandbox: Scene['sandbox']): Scene['processes'] {
   const { trace, us, t } = reading;
   const { pod, node, colour, runtime } = own;
-  const rows = trace.viewStateAt(`runc/${node}`, us)?.rows ?? [];
-  const evidence = together(own.onNode, rows.length > 0 ? stateOf(`runc/${node}`) : undefined);
-  const pidOf = (container: string) =>
-    rows
-      .find(({ name, value }) => name === `${keyOf(pod)}/${container}` && value.startsWith('running'))
-      ?.value.match(/PID \d+/)?.[0];
+  const runc = viewStateDetailOf(trace.viewStateAt(`runc/${node}`, us), 'oci-tool');
+  const evidence = together(own.onNode, runc ? stateOf(`runc/${node}`) : undefined);
+  const pidOf = (container: string) => {
+    const pid = runc?.pids[`${keyOf(pod)}/${container}`];
+    return pid ? `PID ${pid}` : undefined;
+  };
   const apps = keep(
     activeContainersOf(own),
     CONTAINERS_MAX,

@@ -361,15 +361,14 @@ const documentEvidenceOf = ([line, , ...rest]: readonly Evidence[], pod: Evidenc
 
 /** What the line has gained in its first `count` stages. */
 function fieldsOf(
-  { trace, us, cluster }: Reading,
+  { trace, us }: Reading,
   pod: Pod,
   message: string,
   journey: LogJourney,
   count: number,
 ): readonly (readonly string[])[] {
-  const hasMetadata = JSON.stringify(
-    cluster.index.list('configmaps').filter((one) => one.key.includes('filebeat')),
-  ).includes('add_kubernetes_metadata');
+  const agent = journey.read && trace.viewStateAt(journey.read.from, journey.read.atUs);
+  const hasMetadata = viewStateDetailOf(agent, 'log-agent')?.addsPodMetadata;
   const index = viewStateDetailOf(trace.viewStateAt(journey.indexed?.to ?? '', us), 'elasticsearch')
     ?.indices[0]?.name;
   return [

@@ -1,4 +1,6 @@
 /** The latest command that reads logs, and where its answer comes from. */
+import { readJson } from '../../../../kube/json/json-text.ts';
+import { isObject } from '../../../../kube/json/value.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { kubeletCallOf, type KubeletCall } from '../../parts/kubelet-call.ts';
@@ -7,11 +9,12 @@ import { observed, observedAll } from '../../../../protocol/evidence.ts';
 import type { Box } from '../../../diagram/box.ts';
 import { centreOf, clamp, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
-import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { urlPathOfLabel } from '../../../trace/hop-path.ts';
+import { latestCommand, type ReportedCommand } from '../../../trace/latest-command.ts';
 import { APISERVER, KUBECTL } from '../../../cluster-model/components/topology.ts';
 import { bold, code, INK, type Scale, TONES, word } from '../../../shapes/basics.ts';
 import { connect } from '../../parts/connect.ts';
-import { panel, standsFor } from '../../parts/panels.ts';
+import { addonsAt, panel, standsFor } from '../../parts/panels.ts';
 import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
@@ -26,39 +29,67 @@ interface Terminal {
   readonly response: HopEvent | undefined;
 }
 
+interface Search {
+  readonly request: HopEvent;
+  readonly count: number;
+}
+
+/** A command in a container has asked Elasticsearch for a count, and printed the response. */
+function searchOf(
+  reading: Reading,
+  { prompt, programs }: ReportedCommand,
+  output: string,
+): Search | undefined {
+  if (!programs.some(({ command }) => command === 'kubectl exec')) return undefined;
+  const members = addonsAt(reading, 'elasticsearch');
+  const request = latestHop(
+    reading,
+    ({ id, to, label }) =>
+      id > prompt.id && members.includes(to) && urlPathOfLabel(label).endsWith('/_count'),
+  );
+  const body = readJson(output);
+  const count = 'value' in body && isObject(body.value) ? body.value['count'] : undefined;
+  return request && typeof count === 'number' ? { request, count } : undefined;
+}
+
+function linesOf({ t }: Reading, output: string, isFailure: boolean): readonly string[] {
+  if (isFailure)
+    return [/\(\w+\)/.exec(output)?.[0] ?? output, output.split('): ').at(-1)?.split(' in ')[0] ?? ''];
+  const all = output.split('\n');
+  return all.length > LINES_MAX
+    ? [...all.slice(0, LINES_MAX - 1), t('form.log.moreLines', { n: all.length - LINES_MAX + 1 })]
+    : all;
+}
+
 function terminalBox(reading: Reading, scale: Scale): Terminal | undefined {
   const { trace, us, t } = reading;
-  const command = latestCommandContaining(trace, us, '');
+  const command = latestCommand(trace, us);
   if (command === undefined) return undefined;
   const output = command.output
     .map(({ text }) => text)
     .join('\n')
     .trim();
-  const [count, isFailure] = [
-    /"count":\d+/.exec(output)?.[0],
-    command.output.some(({ stream }) => stream === 'stderr'),
-  ];
-  if (!count && !isFailure && !/\blogs\b/.test(command.prompt.text)) return undefined;
-  const all = output.split('\n');
-  const lines = count
-    ? [t('form.log.matches', { n: Number(count.split(':')[1]) })]
-    : isFailure
-      ? [/\(\w+\)/.exec(output)?.[0] ?? output, output.split('): ').at(-1)?.split(' in ')[0] ?? '']
-      : all.length > LINES_MAX
-        ? [...all.slice(0, LINES_MAX - 1), t('form.log.moreLines', { n: all.length - LINES_MAX + 1 })]
-        : all;
+  const search = searchOf(reading, command, output);
+  const logs = command.programs.findLast((program) => program.command === 'kubectl logs');
+  if (!search && !logs) return undefined;
+  const isFailure = !search && logs?.exitCode === 1;
+  const lines = search ? [t('form.log.matches', { n: search.count })] : linesOf(reading, output, isFailure);
   return {
     isFailure,
     response: latestHop(
       reading,
       ({ id, to, role }) => to === KUBECTL && role === 'answer' && id > command.prompt.id,
     ),
-    source: count ? 'elasticsearch' : 'log-file',
+    source: search ? 'elasticsearch' : 'log-file',
     box: panel(
-      { gap: 2, evidence: observed(command.prompt, ...command.output), target: standsFor(KUBECTL) },
+      {
+        gap: 2,
+        evidence: observed(command.prompt, search?.request, ...command.output),
+        target: standsFor(KUBECTL),
+      },
       scale,
       code(
-        `$ ${count ? `curl …/${command.prompt.text.split('/').at(-1)}` : elide(command.prompt.text, 28)}`,
+        `$ ${search ? `curl …/${command.prompt.text.split('/').at(-1)}` : elide(command.prompt.text, 28)}`,
         scale.label,
       ),
       ...(reading.has('hide:output') ? ['?'] : lines).map((line) => ({

@@ -49,7 +49,11 @@ const selectorField = (selector: LabelSelector | null | undefined): Field =>
 /** The labels that a selector asks about, or else the first. */
 function labelField(object: KubeObject | undefined, selector: LabelSelector | null | undefined): Field {
   const all = Object.entries(object?.metadata.labels ?? {});
-  const asked = all.filter(([name]) => selector && formatLabelSelector(selector).includes(name));
+  const keys = [
+    ...Object.keys(selector?.matchLabels ?? {}),
+    ...(selector?.matchExpressions ?? []).map(({ key }) => key),
+  ];
+  const asked = all.filter(([name]) => keys.includes(name));
   const value = (asked.length > 0 ? asked : all.slice(0, 1)).map((pair) => pair.join('=')).join();
   const isMatch = matchesLabelSelector(selector, object?.metadata.labels ?? {});
   return { name: 'label', value: shortLabels(value), look: isMatch ? 'label' : 'mismatch' };

@@ -4,6 +4,7 @@ import { keyOf, type KubeObject } from '../../../../kube/json/value.ts';
 import { matchesLabelSelector } from '../../../../kube/notation/labels.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Service } from '../../../../kube/types/service.ts';
+import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { together } from '../../parts/sources.ts';
 import { stateOf, type Cited } from '../../../../protocol/evidence.ts';
@@ -96,8 +97,8 @@ export function scrapingOf(reading: Reading, { monitor, prometheus, pods }: Sele
   const job = `serviceMonitor/${keyOf(monitor)}/`;
   const secret = `secrets/${prometheus?.metadata.namespace}/prometheus-${prometheus?.metadata.name ?? ''}`;
   const data = cluster.get(secret)?.['data'] as Readonly<Record<string, string>> | undefined;
-  // The server has a row for each loaded job: `up / all`.
-  const rows = trace.viewStateAt(part ?? '', us)?.rows.filter(({ name }) => name.startsWith(job)) ?? [];
+  const server = viewStateDetailOf(trace.viewStateAt(part ?? '', us), 'prometheus');
+  const jobs = server?.jobs.filter(({ name }) => name.startsWith(job)) ?? [];
   const fromUs = Math.max(0, us - CHART_SPAN_IN_US + 20 * SECOND_IN_US);
   const series = pods
     .map((pod) => ({ pod, scrapes: scrapesOf(trace, part ?? '', podKeyOf(pod), fromUs, us) }))
@@ -107,9 +108,9 @@ export function scrapingOf(reading: Reading, { monitor, prometheus, pods }: Sele
     part,
     secret,
     series,
-    isWritten: decodeBase64(data?.['prometheus.yaml'] ?? '')?.includes(job) ?? false,
-    isLoaded: rows.length > 0,
-    targetCount: rows.reduce((sum, { value }) => sum + Number(value.split('/')[1]), 0),
+    isWritten: decodeBase64(data?.['prometheus.yaml'] ?? '')?.includes(`\n  - job_name: ${job}`) ?? false,
+    isLoaded: jobs.length > 0,
+    targetCount: jobs.reduce((sum, { targetCount }) => sum + targetCount, 0),
     alert: series[0] && alertHistoryOf(trace, [part], podKeyOf(series[0].pod), fromUs, us),
   };
 }

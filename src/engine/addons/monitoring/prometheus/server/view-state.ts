@@ -9,7 +9,7 @@ import type { PrometheusOptions, PrometheusState } from './types.ts';
 const ROWS_MAX = 12;
 
 /** `kubernetes-pods` → `11 / 12`. */
-function jobRows({ jobs, targets }: PrometheusState): readonly ViewStateRow[] {
+function jobsOf({ jobs, targets }: PrometheusState): PrometheusDetail['jobs'] {
   const counts = new Map(jobs.map(({ name }) => [name, { up: 0, all: 0 }]));
   for (const { target, health } of targets.values()) {
     const count = counts.get(target.config.jobName);
@@ -17,7 +17,9 @@ function jobRows({ jobs, targets }: PrometheusState): readonly ViewStateRow[] {
     count.all += 1;
     if (health === 'up') count.up += 1;
   }
-  return [...counts].slice(0, ROWS_MAX).map(([name, { up, all }]) => ({ name, value: `${up} / ${all}` }));
+  return [...counts]
+    .slice(0, ROWS_MAX)
+    .map(([name, { up, all }]) => ({ name, upCount: up, targetCount: all }));
 }
 
 function alertRows(state: PrometheusState): readonly ViewStateRow[] {
@@ -60,6 +62,7 @@ export function prometheusViewState(
   const firing = alerts.filter((alert) => alert.state === 'firing').length;
   const up = [...targets.values()].filter(({ health }) => health === 'up').length;
   const problem = failure || reloadError;
+  const jobs = jobsOf(state);
   return {
     id,
     kind,
@@ -75,7 +78,7 @@ export function prometheusViewState(
       { name: 'prometheusAlerts', value: `${firing} / ${alerts.length}` },
       { name: 'prometheusSeries', value: String(state.store.directory.size) },
       ...(problem === '' ? [] : [{ name: 'prometheusProblem', value: problem }]),
-      ...jobRows(state),
+      ...jobs.map(({ name, upCount, targetCount }) => ({ name, value: `${upCount} / ${targetCount}` })),
       ...alertRows(state),
     ],
     charts: [],
@@ -84,6 +87,7 @@ export function prometheusViewState(
       kind: 'prometheus',
       upCount: up,
       targetCount: targets.size,
+      jobs,
       counters: countersOf(state),
       rules: alertingRulesOf(rules),
     },
