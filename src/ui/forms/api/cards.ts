@@ -1,8 +1,8 @@
 /** The cards that the forms about the API share: clients, kube-apiserver and etcd. */
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { type Box, type BoxOptions, type Child, column, row } from '../../diagram/box.ts';
-import { elide, wrapText } from '../../diagram/measure-text.ts';
-import { latestCommandContaining, type TerminalCommand } from '../../trace/terminal-commands.ts';
+import { wrapText } from '../../diagram/measure-text.ts';
+import { isKubectl, latestCommand } from '../../trace/latest-command.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import type { Gate, Tone } from '../../shapes/poses/pose.ts';
 import { gateBox } from '../../shapes/control-plane/apiserver.ts';
@@ -15,6 +15,7 @@ import type { FormReading } from '../form.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import type { FormRecord } from '../parts/records.ts';
 import { ARRIVED, drawExchange, drawStorage, type Exchange } from './exchange.ts';
+import { shortened } from './short-command.ts';
 import { terminalBox, typedBox } from './terminal.ts';
 
 /** The outline of what does not exist. */
@@ -61,39 +62,12 @@ export function clientPanel(
   );
 }
 
-/** What people search for. */
-const KEY_PHRASE =
-  /no matches for kind \S+|failed calling webhook|denied the request|force deleted|exceeded quota: [\w.-]+|\S+ \S+ is invalid/;
-const WORD_LETTERS_MAX = 19;
-
-/** An error shrinks to its key phrase, or else to its last clause. */
-const shortErrorOf = (error: string): string =>
-  KEY_PHRASE.exec(error)?.[0] ?? error.split('\n')[0]?.split(': ').at(-1) ?? '';
-
-/** Without the namespace, and without a resource type that is too long for a line. */
-export function shortResultOf(line: string): string {
-  const result = KEY_PHRASE.exec(line)?.[0] ?? line.replace(/ from \S+ namespace/, '');
-  return result.indexOf(' ') > WORD_LETTERS_MAX ? result.replace(/^[^/ ]+[/ ]/, '') : result;
-}
-
-/** An ellipsis replaces an image, or a namespace that would fill a line. Of a patch, only a field that it removes is kept. */
-const shortCommandOf = (line: string): string =>
-  line
-    .replace(/ (?:-p|--patch|--type)\b.*/s, (patch) => ` … ${/"\w+":null/.exec(patch)?.[0] ?? ''}`.trimEnd())
-    .replaceAll(/ --image=\S+| -n \S{10,}/g, ' …')
-    .replaceAll(/\S+/g, (part) => elide(part, WORD_LETTERS_MAX));
-
-/** Output that takes several lines is left out. */
-const shortened = ({ prompt, output, exit }: TerminalCommand): TerminalCommand => ({
-  exit,
-  prompt: { ...prompt, text: shortCommandOf(prompt.text) },
-  output: output
-    .map((line) => ({ ...line, text: (line.stream === 'stderr' ? shortErrorOf : shortResultOf)(line.text) }))
-    .filter(({ text }) => !text.trim().includes('\n')),
-});
-
-/** The latest command, or the one that a question is about. */
-export function kubectlPanel(reading: FormReading<'with:command=TEXT' | 'hide:output'>, sketch: Sketch): Box {
+/** The latest command, or the one that a question is about. See `shortened` for `finding`. */
+export function kubectlPanel(
+  reading: FormReading<'with:command=TEXT' | 'hide:output'>,
+  sketch: Sketch,
+  finding?: string,
+): Box {
   const { scale } = sketch;
   const [next, width] = [reading.setting('with:command'), clientWidthOf(sketch) - 2 * scale.padding];
   const own = { id: 'client', symbol: 'client', name: KUBECTL, target: standsFor(KUBECTL) } as const;
@@ -101,12 +75,12 @@ export function kubectlPanel(reading: FormReading<'with:command=TEXT' | 'hide:ou
     const typed = typedBox(next, scale, width);
     return clientPanel(sketch, own, typed, reading.has('hide:output') && code('?', scale.subject * 1.5));
   }
-  const command = latestCommandContaining(reading.trace, reading.us, '');
+  const command = latestCommand(reading.trace, reading.us);
   const larger = { ...scale, label: scale.label + 2 };
   return clientPanel(
     sketch,
     own,
-    command?.prompt.text.startsWith(KUBECTL) && terminalBox(shortened(command), larger, width),
+    command?.programs.some(isKubectl) && terminalBox(shortened(reading, command, finding), larger, width),
   );
 }
 

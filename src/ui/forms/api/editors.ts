@@ -1,11 +1,12 @@
 /** What each terminal last did with an object, and the copy that it works from. */
 import { readJson } from '../../../kube/json/json-text.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
+import { requestModelOf, sceneFactsOf } from '../../trace/api-requests/request-model.ts';
 import { evidenceAt } from '../../trace/evidence-at.ts';
 import { type Cited, inferred, observed } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { answerAt, isWatch, requestList } from '../../trace/api-requests/requests.ts';
-import { commandsIn, type TerminalCommand, TERMINALS } from '../../trace/terminal-commands.ts';
+import { commandsIn, TERMINALS } from '../../trace/terminal-commands.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import type { FormReading } from '../form.ts';
 
@@ -37,8 +38,8 @@ function parsed(json = ''): KubeObject | undefined {
 
 const appliedIn = (object: KubeObject | undefined) => object?.metadata?.annotations?.[LAST_APPLIED];
 
-/** The trace has no request bodies, but kubectl apply records its file in an annotation, and prints a failed patch. */
-function attemptOf({ trace, us, key }: FormReading, command: TerminalCommand, request: HopEvent): Attempt[] {
+/** kubectl apply records its file in an annotation, which a refused patch has too. */
+function attemptOf({ trace, us, key }: FormReading, request: HopEvent): Attempt[] {
   const answer = answerAt(trace, request, us);
   const [stored, after] = [request.dueAtUs, answer?.atUs ?? us].map(
     (at) => trace.objectAt(key, at)?.object as KubeObject | undefined,
@@ -46,8 +47,8 @@ function attemptOf({ trace, us, key }: FormReading, command: TerminalCommand, re
   if (stored === undefined || answer === undefined) return [];
   const own = { request, answer, stored, code: answer.verb };
   if (request.verb === 'GET') return [{ ...own, copy: stored }];
-  const patch = command.output.find(({ stream }) => stream === 'stderr')?.text.split('\n')[1];
-  const applied = appliedIn(after) === appliedIn(stored) ? appliedIn(parsed(patch)) : appliedIn(after);
+  const patch = sceneFactsOf(trace, requestModelOf(trace, request, us))?.sent as KubeObject | undefined;
+  const applied = appliedIn(after) === appliedIn(stored) ? appliedIn(patch) : appliedIn(after);
   const sent = parsed(applied);
   return [{ ...own, copy: versionOf(sent) === '' ? undefined : sent }];
 }
@@ -63,7 +64,7 @@ export function editorsOf(reading: FormReading, stored: KubeObject): readonly Ed
   const histories = TERMINALS.map((terminal) =>
     commandsIn(trace.logsOf(terminal, us)).flatMap((command) => {
       const request = requests.get(command.prompt.cause);
-      return request ? attemptOf(reading, command, request) : [];
+      return request ? attemptOf(reading, request) : [];
     }),
   );
   const [first] = histories.flat().toSorted((a, b) => a.request.atUs - b.request.atUs);

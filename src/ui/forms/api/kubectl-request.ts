@@ -8,12 +8,12 @@ import type { Translate } from '../../kit/i18n.ts';
 import { verbWithReason } from '../../narration/event-text.ts';
 import { TONES } from '../../shapes/basics.ts';
 import { countUpTo } from '../../trace/sorted-index.ts';
-import { latestCommandContaining, type TerminalCommand } from '../../trace/terminal-commands.ts';
+import { latestCommand, type ReportedCommand } from '../../trace/latest-command.ts';
 import type { FormReading } from '../form.ts';
 import { IDLE_LANE, type Lanes, REQUEST_COLOUR } from '../parts/lanes.ts';
 
 export interface KubectlRequest {
-  readonly command: TerminalCommand | undefined;
+  readonly command: ReportedCommand | undefined;
   readonly request: HopEvent | undefined;
   readonly server: string;
   readonly fault: PartFault | null;
@@ -52,7 +52,7 @@ export function kubectlRequestOf(
   isHidden = false,
 ): KubectlRequest {
   const { trace, us, t, topology } = reading;
-  const command = latestCommandContaining(trace, us, '');
+  const command = latestCommand(trace, us);
   const request = trace.hops
     .slice(
       countUpTo(trace.hops, (command?.prompt.atUs ?? us) - 1, ({ atUs }) => atUs),

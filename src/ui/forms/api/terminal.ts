@@ -1,10 +1,12 @@
 /** kubectl's card, with a command and its output. */
 import { observed } from '../../../protocol/evidence.ts';
+import { resultOf } from '../../../protocol/program-call.ts';
+import type { LogEvent } from '../../../protocol/trace.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import { type Box, type BoxOptions, type Child, column, row } from '../../diagram/box.ts';
 import { elide, MONO_ADVANCE_IN_EM, wrapText } from '../../diagram/measure-text.ts';
 import { code, INK, type Scale, TONES } from '../../shapes/basics.ts';
-import type { TerminalCommand } from '../../trace/terminal-commands.ts';
+import { printerOf, type ReportedCommand } from '../../trace/latest-command.ts';
 import { HIGHLIGHT } from '../parts/marks.ts';
 import { panel, standsFor, titleRow } from '../parts/panels.ts';
 
@@ -31,7 +33,15 @@ export function typedBox(command: string, { label }: Scale, width: number): Box 
 /** A narrower card leaves `kubectl` to its title. */
 const LETTERS_FOR_NAME = 24;
 
-export function terminalBox({ prompt, output }: TerminalCommand, scale: Scale, width: number): Box {
+/** Without a kubeconfig, kubectl tries a port on which nothing listens. */
+function wasRefused(command: ReportedCommand, log: LogEvent): boolean {
+  const program = log.stream === 'stderr' ? printerOf(command, log) : undefined;
+  const failure = program && resultOf(program, 'no-connection')?.failure;
+  return failure === 'refused' || failure === 'noConfig';
+}
+
+export function terminalBox(command: ReportedCommand, scale: Scale, width: number): Box {
+  const { prompt, output, programs } = command;
   const size = Math.max(13, scale.label - 2);
   const letters = Math.floor(width / (size * MONO_ADVANCE_IN_EM));
   // The card may grow by a letter, except at the smallest scale.
@@ -40,7 +50,8 @@ export function terminalBox({ prompt, output }: TerminalCommand, scale: Scale, w
     wrapText(content, { size, isBold: true, isMono: true }, width, linesMax).map((line) =>
       code(elide(line, lineLetters), size, colour),
     );
-  const flag = / --namespace=\S+/.exec(prompt.text)?.[0] ?? '';
+  const hasNamespace = programs.some(({ flags }) => 'namespace' in flags);
+  const flag = hasNamespace ? (/ --namespace=\S+/.exec(prompt.text)?.[0] ?? '') : '';
   const typed = prompt.text.replace(flag, '');
   // Verbose output comes first.
   const last = output.findLast(({ text }) => text.trim() !== '');
@@ -67,10 +78,9 @@ export function terminalBox({ prompt, output }: TerminalCommand, scale: Scale, w
       column(
         { cue: 0.85 },
         ...lines(
-          last.text
+          (wasRefused(command, last) ? 'connection refused' : last.text)
             .trim()
             .replaceAll(/\s+/g, ' ')
-            .replace(/^The connection to .* was refused.*/, 'connection refused')
             .replace(/^Context "[^"]*"/, 'Context')
             .replace(/"[^"]{22,}"/, (name) => elide(name, 20)),
           4,

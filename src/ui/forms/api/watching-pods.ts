@@ -17,6 +17,6 @@ export function podsWatching(trace: TraceWindow, us: number, objectKey: string):
     .parts()
     .flatMap((part) => viewStateDetailOf(trace.viewStateAt(part, us), 'kube-apiserver')?.watches ?? [])
     .filter(({ client, uri }) => client.startsWith('process/') && isOfResource(scopeOf(uri)))
-    .filter(({ client }) => isCustom || client.includes(`/${EXTENSIONS_NAMESPACE}/`));
+    .filter(({ client }) => isCustom || client.split('/')[2] === EXTENSIONS_NAMESPACE);
   return [...new Set(clients.map(({ client }) => mapElementOf(client)))];
 }

@@ -7,7 +7,7 @@ import { bottomOf, point, rightOf } from '../../diagram/geometry.ts';
 import { wrapText } from '../../diagram/measure-text.ts';
 import { verbWithReason } from '../../narration/event-text.ts';
 import { responseTo, SECOND_IN_US } from '../../trace/hop-search.ts';
-import { latestCommandContaining, type TerminalCommand } from '../../trace/terminal-commands.ts';
+import { latestCommand, type ReportedCommand, senderOf } from '../../trace/latest-command.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import {
@@ -48,7 +48,7 @@ export interface Exchange {
 export const isEviction = (hop: HopEvent | undefined): boolean =>
   subresourceOfLabel(hop?.label ?? '') === 'eviction';
 
-function wordsOf({ prompt, output, exit }: TerminalCommand, sinceUs: number, isRefused: boolean) {
+function wordsOf({ prompt, output, exit }: ReportedCommand, sinceUs: number, isRefused: boolean) {
   const lastLine = (stream: string) =>
     output.findLast((log) => log.stream === stream)?.text.split('\n')[0] ?? '';
   // An error's cause is its last part, and may end in a long list of fields.
@@ -61,10 +61,18 @@ function wordsOf({ prompt, output, exit }: TerminalCommand, sinceUs: number, isR
   };
 }
 
-/** Of the latest command that contains `text`. A request is shown while the command runs, or in the step that sent it. */
-export function readExchange(reading: Reading, text: string, concerns: (hop: HopEvent) => boolean): Exchange {
+/** Of the latest command, or the latest that has run `program`. A request is shown while the command runs, or in the step that sent it. */
+export function readExchange(
+  reading: Reading,
+  concerns: (hop: HopEvent) => boolean,
+  program?: string,
+): Exchange {
   const { trace, us, sinceUs } = reading;
-  const command = latestCommandContaining(trace, us, text);
+  const command = latestCommand(
+    trace,
+    us,
+    program === undefined ? undefined : (one) => one.command === program,
+  );
   const isOver = !command || (command.exit?.atUs ?? us) < sinceUs;
   const writes = (isOver ? [] : trace.eventsBetween(command.prompt.atUs, us + 1)).filter(
     (one): one is HopEvent =>
@@ -139,7 +147,7 @@ export function exchangeBox(exchange: Exchange, reading: Reading, scale: Scale, 
 
 export function drawExchange(
   sketch: Sketch,
-  { request, response, status, command }: Exchange,
+  { request, response, status }: Exchange,
   reading: Reading,
 ): void {
   if (reading.has('hide:link')) return;
@@ -164,7 +172,7 @@ export function drawExchange(
       index === 0 ? ANCHORS.left : ANCHORS.right,
     );
   };
-  const isCordon = command.startsWith('drain') && request.verb === 'PATCH';
+  const isCordon = senderOf(request)?.command === 'kubectl drain' && request.verb === 'PATCH';
   lane(
     0,
     request,

@@ -1,7 +1,7 @@
 /** The messages that have stored the file's objects and started their Pods. */
 import { type Evidence, observedAll } from '../../../../protocol/evidence.ts';
 import { KUBECTL } from '../../../cluster-model/components/topology.ts';
-import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { latestCommand } from '../../../trace/latest-command.ts';
 import { lastWriteOf, storageOf } from '../exchange.ts';
 import { type Involvement, involvementOf } from '../workload-hops.ts';
 import type { Reading } from './declaration.ts';
@@ -26,7 +26,7 @@ export function readMessages(reading: Reading, cards: readonly Card[]): Messages
   const latestUs = Math.max(-1, ...requests.map(({ atUs }) => atUs));
   const workloads = cards.filter(({ isWorkload }) => isWorkload);
   return {
-    command: observedAll([latestCommandContaining(reading.trace, latestUs, '')?.prompt]),
+    command: observedAll([latestCommand(reading.trace, latestUs)?.prompt]),
     sent: observedAll(requests),
     storage: observedAll(requests.map((request) => storageOf(reading, request))),
     involvement: involvementOf(

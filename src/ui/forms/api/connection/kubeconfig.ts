@@ -4,7 +4,7 @@ import { stateOf } from '../../../../protocol/evidence.ts';
 import { KUBECONFIG } from '../../../../protocol/kubeconfig.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
-import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { latestCommand } from '../../../trace/latest-command.ts';
 import { bold, code, icon, QUIET, type Scale, word } from '../../../shapes/basics.ts';
 import { sheetSurface } from '../../../shapes/things/record.ts';
 import { HIGHLIGHT } from '../../parts/marks.ts';
@@ -13,10 +13,12 @@ import type { Reading } from './declaration.ts';
 
 export function kubeconfigBox(reading: Reading, { label, subject, gap }: Scale): Box {
   const [{ trace, us }, namespace] = [reading, contextNamespaceOf(reading)];
-  const command = latestCommandContaining(trace, us, '')?.prompt.text ?? '';
+  const isOverridden = latestCommand(trace, us)?.programs.some(
+    ({ command, flags }) =>
+      command !== 'kubectl config set-context' && ('namespace' in flags || 'all-namespaces' in flags),
+  );
   // Only a changed namespace is highlighted, unless a flag overrides it.
-  const isUsed =
-    namespace !== 'default' && (!command.includes('--namespace') || command.includes('set-context'));
+  const isUsed = namespace !== 'default' && !isOverridden;
   const line = (name: string, value: Box) =>
     row({ gap }, word(name, Math.max(13, label - 1), 'var(--t2)'), SPACER, value);
   return column(

@@ -11,7 +11,7 @@ import { type Box, column, row } from '../../../diagram/box.ts';
 import { bottomOf, point, rightOf } from '../../../diagram/geometry.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
-import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { latestCommand } from '../../../trace/latest-command.ts';
 import { clientsAt, responsesOfPod } from '../../../trace/traffic/responses.ts';
 import { CLIENTS, isHandshake } from '../../../trace/traffic/traffic-log.ts';
 import { type DroppedPacket, droppedPacketAt } from '../../../cluster-model/traffic/dropped-packets.ts';
@@ -71,7 +71,7 @@ function drawCopies(sketch: Sketch, { offsetsInUs, copies: hops }: DroppedPacket
 
 /** The request and the status in the access log line that `kubectl logs` has just printed. */
 function loggedLineOf({ trace, us, sinceUs }: Reading): Leg | undefined {
-  const command = latestCommandContaining(trace, us, ' logs ');
+  const command = latestCommand(trace, us, (program) => program.command === 'kubectl logs');
   const line = command?.output.at(-1);
   const [, request, status] = /"(\S+ \S+) HTTP[^"]*" (\d+)/.exec(line?.text ?? '') ?? [];
   if (!line || !request || (command?.prompt.atUs ?? 0) < sinceUs) return undefined;

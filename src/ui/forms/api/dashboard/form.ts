@@ -14,7 +14,7 @@ import { KUBECONFIG } from '../../../../protocol/kubeconfig.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { cardOfPart, lastHop, SECOND_IN_US } from '../../../trace/hop-search.ts';
-import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { latestCommand } from '../../../trace/latest-command.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { verbWithReason } from '../../../narration/event-text.ts';
 import { type ProxiedClick, proxiedClickAt } from '../../../trace/api-requests/dashboard-click.ts';
@@ -274,7 +274,7 @@ export const dashboardForm = defineForm(declaration, (reading) => {
   // The Pod that forwarded an earlier click may be gone.
   const request =
     part === undefined || reading.has('hide:click') ? undefined : (proxiedClickAt(trace, us) ?? undefined);
-  const command = reading.subjects.includes(KUBECTL) ? latestCommandContaining(trace, us, '') : undefined;
+  const command = reading.subjects.includes(KUBECTL) ? latestCommand(trace, us) : undefined;
   const direct =
     command &&
     lastHop(

@@ -1,6 +1,7 @@
 /** kube-apiserver's shelf of kinds, which a CRD extends, with the custom resource in etcd and its operator. */
-import type { KubeObject } from '../../../../kube/json/value.ts';
+import { type KubeObject, parseApiVersion } from '../../../../kube/json/value.ts';
 import type { Definition } from '../../../../kube/schema/custom-resources/definition.ts';
+import { type ProgramCall, resultsOf } from '../../../../protocol/program-call.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { operatorLegsOf } from './operator-legs.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
@@ -9,7 +10,7 @@ import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.
 import { elide } from '../../../diagram/measure-text.ts';
 import { requestModelOf, sceneFactsOf } from '../../../trace/api-requests/request-model.ts';
 import { lastSegmentOf } from '../../../trace/hop-search.ts';
-import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { latestCommand } from '../../../trace/latest-command.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
 import { KUBECTL } from '../../../cluster-model/components/topology.ts';
 import type { Field } from '../../../shapes/poses/pose.ts';
@@ -255,21 +256,31 @@ function drawLoop(sketch: Sketch, reading: Reading, resource: string, pod: strin
   if (write) drawMessage(sketch, 'loop:write', operator, server, { ...look, ...write, index: 1, side: 1 });
 }
 
+/** The kind of a manifest in the resource's API group that kubectl has not found. */
+const unknownKindOf = (programs: readonly ProgramCall[], resource: string): string | undefined =>
+  programs
+    .flatMap((program) => resultsOf(program, 'unknown-kind'))
+    .findLast(
+      ({ version = '' }) => parseApiVersion(version).group === resource.slice(resource.indexOf('.') + 1),
+    )?.name;
+
 export const kindsForm = defineForm(declaration, (reading) => {
   const { trace, us, key, subjects, cluster } = reading;
   const named = key || (subjects.find((one) => cluster.get(one)) ?? '');
   const resource = named.replace(DEFINITIONS, '').split('/')[0] ?? '';
-  const command = latestCommandContaining(trace, us, '');
+  const command = latestCommand(trace, us);
   const name =
     (lastVersionOf(trace, DEFINITIONS + resource, us) as Definition | undefined)?.spec.names.kind ??
-    /no matches for kind "(\w+)"/.exec(command?.output.at(-1)?.text ?? '')?.[1];
+    unknownKindOf(command?.programs ?? [], resource);
   if (name === undefined) return undefined;
   const pod = podsWatching(trace, us, `${resource}/`)[0];
   const hasOperator = pod !== undefined || reading.has('with:operator');
   const request = shownWriteOf(
     reading,
     ({ from, subject, atUs }) =>
-      from === KUBECTL && subject.includes(resource) && atUs >= (command?.prompt.atUs ?? 0),
+      from === KUBECTL &&
+      (subject === DEFINITIONS + resource || subject.split('/')[0] === resource) &&
+      atUs >= (command?.prompt.atUs ?? 0),
   );
   const exchange = request && !hasOperator ? exchangeOf(reading, request) : undefined;
   const definition = cluster.index.get<Definition>(DEFINITIONS + resource);

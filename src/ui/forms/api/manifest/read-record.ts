@@ -1,4 +1,5 @@
 /** The record that a manifest becomes: stored, previewed, refused or not there yet. */
+import { scanFlags } from '../../../../base/getopt.ts';
 import { isObject, type KubeObject, objectKey, parseApiVersion } from '../../../../kube/json/value.ts';
 import { isWorkload } from '../../../../kube/relations/app.ts';
 import { ObjectIndex } from '../../../../kube/relations/object-index.ts';
@@ -26,6 +27,15 @@ export interface ManifestRecord extends Cited {
   readonly relations: readonly Relation[];
 }
 
+/** Of the program that takes the file. The lesson's line may not have run yet, so nothing has reported its flags. */
+function namespaceFlagOf(line: string): string | undefined {
+  const flags = line
+    .split(/[;&|#]/)
+    .map((part) => new Map(scanFlags(part.split(/\s+/))))
+    .find((one) => one.has('f') || one.has('filename'));
+  return flags?.get('n') ?? flags?.get('namespace');
+}
+
 export function keyOfWritten(
   trace: TraceWindow,
   us: number,
@@ -36,7 +46,7 @@ export function keyOfWritten(
     [...listedResources(trace.objectsAt(us, 'customresourcedefinitions.'))].find(
       ([, one]) => one.kind === object.kind && one.group === group,
     ) ?? [];
-  const namespace = object.namespace || /\s(?:-n|--namespace)[ =](\S+)/.exec(command)?.[1] || 'default';
+  const namespace = object.namespace || namespaceFlagOf(command) || 'default';
   const scope = resource?.namespaced === false ? '' : namespace;
   return `${name ?? object.kind.toLowerCase()}/${objectKey(scope, object.name)}`;
 }

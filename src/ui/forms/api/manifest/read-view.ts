@@ -5,7 +5,7 @@ import { isSystemObject, isWorkload } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { EndpointSlice } from '../../../../kube/types/service.ts';
 import { deliveriesTo, type Involvement, involvementOf } from '../workload-hops.ts';
-import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { latestCommand } from '../../../trace/latest-command.ts';
 import { KUBECTL } from '../../../cluster-model/components/topology.ts';
 import { lastWriteOf, storageOf } from '../exchange.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
@@ -158,8 +158,7 @@ function replacedOf(
 /** The request that stored the record, or the one that kube-apiserver has just refused. */
 function requestOf(reading: Reading, { key, state }: ManifestRecord): Pick<ManifestView, 'sent' | 'storage'> {
   const { trace, us, task } = reading;
-  const appliedUs =
-    task?.phase === 'applied' ? latestCommandContaining(trace, us, '')?.prompt.atUs : undefined;
+  const appliedUs = task?.phase === 'applied' ? latestCommand(trace, us)?.prompt.atUs : undefined;
   const request = lastWriteOf(
     reading,
     (hop) =>

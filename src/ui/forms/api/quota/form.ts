@@ -253,9 +253,10 @@ export const quotaForm = defineForm(declaration, (reading) => {
   const activity = activityOf(reading);
   const { request, created } = activity;
   const exchange = request && exchangeOf(reading, request);
+  const finding = hasExceededQuota(reading) ? `exceeded quota: ${quota.metadata.name}` : undefined;
 
   return (sketch) => {
-    const clients = [kubectlPanel(reading, sketch), controllerBox(reading, activity, sketch)];
+    const clients = [kubectlPanel(reading, sketch, finding), controllerBox(reading, activity, sketch)];
     const [server, store] = [
       serverBox(reading, quota, activity, sketch),
       storeBox(reading, activity, sketch),

@@ -3,7 +3,7 @@ import { appOf } from '../../../../kube/relations/app.ts';
 import { type Cited, stateOf } from '../../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
-import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { isKubectl, latestCommand, subcommandOf } from '../../../trace/latest-command.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import { bold, code, icon, QUIET, surface, TONES, word } from '../../../shapes/basics.ts';
@@ -83,8 +83,10 @@ function clientBox(
     }));
   const [pods, folded] = foldPods(here, PODS_MAX);
   const small = { ...scale, subject: Math.min(scale.subject, 20), label: 13 };
-  const prompt = latestCommandContaining(trace, us, '')?.prompt;
-  const verb = prompt && prompt.atUs >= sinceUs ? prompt.text.split(' ')[1] : undefined;
+  const command = latestCommand(trace, us);
+  const kubectl =
+    command && command.prompt.atUs >= sinceUs ? command.programs.findLast(isKubectl) : undefined;
+  const verb = kubectl && subcommandOf(kubectl);
   const note = verb
     ? code(verb, scale.label, REQUEST_COLOUR)
     : server === undefined && word(t('form.balancer.idle'), scale.label);

@@ -7,7 +7,7 @@ import { allOf, observed, observedAll, stateOf, stored, type Cited } from '../..
 import { type Box, type BoxOptions, type Child, column, row } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { lastSegmentOf } from '../../../trace/hop-search.ts';
-import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { isKubectl, latestCommand, subcommandOf } from '../../../trace/latest-command.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { APISERVER, KUBECTL, type Machine } from '../../../cluster-model/components/topology.ts';
 import {
@@ -189,32 +189,41 @@ function mirrorBox({ t, trace, us }: Reading, own: Row, scale: Scale, isDown: bo
 }
 
 interface Command extends Message {
+  /** It works on the machine that is drawn, without kube-apiserver. */
   readonly isLocal: boolean;
+  readonly verb: string;
   /** Its last request to kube-apiserver, or its last write if it has one. */
   readonly request: HopEvent | undefined;
 }
 
-/** The latest command, as it would be typed on the machine. */
-function commandOf(reading: Reading): Command | undefined {
-  const command = reading.has('with:command')
-    ? latestCommandContaining(reading.trace, reading.us, '')
-    : undefined;
+/** As it would be typed on the machine. */
+function titleOf(typed: string, host: string): string {
+  const line = host === '' ? typed : typed.replace(/^ssh \S+ ('?)(.*)\1$/s, '$2');
+  return `${host}$ ${line
+    .replace(/^crictl logs \$\(.*\)$/, 'crictl logs CONTAINER_ID')
+    .replace('--namespace=', '-n ')
+    .replace(' --wait=false', '')}`;
+}
+
+function commandOf(reading: Reading, machine: Machine): Command | undefined {
+  const command = reading.has('with:command') ? latestCommand(reading.trace, reading.us) : undefined;
   if (command === undefined) return undefined;
-  const [, host, line = ''] = /^(?:ssh (\S+) )?'?(.*?)'?$/s.exec(command.prompt.text) ?? [];
-  const last = command.output.at(-1);
-  const isOwn = ({ from, role, id }: HopEvent) =>
-    from === KUBECTL && role === 'request' && id > command.prompt.id;
+  const { prompt, programs, output, exit } = command;
+  const kubectl = programs.findLast(isKubectl);
+  // `ssh`, `sudo` and a substitution start before the program that they are for.
+  const main = kubectl ?? programs.findLast(({ stdin }) => stdin === undefined);
+  const host = main?.machine ?? '';
+  const last = output.at(-1);
+  const isOwn = ({ from, role, id }: HopEvent) => from === KUBECTL && role === 'request' && id > prompt.id;
   return {
-    isLocal: host !== undefined,
-    evidence: observed(command.prompt, last),
+    isLocal: kubectl === undefined && host === machine.name,
+    verb: kubectl ? subcommandOf(kubectl) : (main?.command ?? ''),
+    evidence: observed(prompt, last),
     request: latestHop(reading, (hop) => isOwn(hop) && hop.verb !== 'GET') ?? latestHop(reading, isOwn),
-    title: `${host ?? ''}$ ${line
-      .replace(/\$\(.*\)/, 'CONTAINER_ID')
-      .replace('--namespace=', '-n ')
-      .replace(' --wait=false', '')}`,
+    title: titleOf(prompt.text, host),
     lines: last?.stream === 'stderr' ? last.text.split('\n').slice(-1) : [],
     // `crictl logs` passes on the container's stderr.
-    isError: last?.stream === 'stderr' && !line.startsWith('crictl logs'),
+    isError: last?.stream === 'stderr' && exit?.text !== '0',
   };
 }
 
@@ -305,7 +314,7 @@ function drawCommand(
   const fails = isDown && !command.isLocal;
   connect(sketch, 'message', command.isLocal ? nodeId(machine.name) : 'apiserver', {
     colour: fails ? TONES.bad : REQUEST_COLOUR,
-    verb: fails ? t('form.connection.refused') : (command.title.split(' ')[command.isLocal ? 1 : 2] ?? ''),
+    verb: fails ? t('form.connection.refused') : command.verb,
     evidence,
     at: command.isLocal ? 0.8 : 0.3,
     turn: ONLY_TURN,
@@ -320,7 +329,7 @@ export const staticForm = defineForm(declaration, (reading) => {
   if (machine === undefined || all.length === 0) return undefined;
   const servers = topology.components.find(({ id }) => id === APISERVER)?.parts ?? [];
   const [isDown, isBare] = [servers.every((part) => partFaultOn(trace, us, part)), reading.has('hide:files')];
-  const command = commandOf(reading);
+  const command = commandOf(reading, machine);
   return (sketch) => {
     const { scale, isNarrow } = sketch;
     const rows = keep(

@@ -6,8 +6,9 @@ import type { HopEvent } from '../../../../protocol/trace.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, lerp, point } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
-import { isWrite } from '../../../trace/hop-search.ts';
-import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { urlPathOfLabel } from '../../../trace/hop-path.ts';
+import { isWrite, lastSegmentOf } from '../../../trace/hop-search.ts';
+import { latestCommand, senderOf } from '../../../trace/latest-command.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { APISERVER, KUBECTL } from '../../../cluster-model/components/topology.ts';
 import { bold, centred, code, GROUND, icon, INK, surface, TONES, word } from '../../../shapes/basics.ts';
@@ -47,8 +48,8 @@ interface Call {
   readonly outcome: 'pending' | 'answered' | 'failed';
   readonly terminal: Message;
   readonly legs: KubeletCall;
-  /** The container that the command names. */
-  readonly container: string | undefined;
+  /** The container that kube-apiserver asks the kubelet for. */
+  readonly container: string;
 }
 
 /** Without a timestamp and a level. */
@@ -74,13 +75,12 @@ function callOf(reading: Reading, { key, node, pod, name }: PodOnNode): Call | u
     return undefined;
   const kind = relayed.label.startsWith('/exec') ? 'exec' : 'logs';
   const outcome = outcomeOf(reading, legs.kubelet.response);
-  const command = latestCommandContaining(trace, us, kind);
-  // A later command is about another Pod.
-  const { prompt, output = [] } = command && command.prompt.atUs <= relayed.atUs ? command : {};
+  const sender = legs.apiserver.request && senderOf(legs.apiserver.request);
+  const { prompt, output = [] } = latestCommand(trace, us, (one) => one.prompt === sender?.prompt) ?? {};
   const lines =
     outcome === 'pending' ? [] : lastLines(output).map((line) => line.replace(/ Get "\S+":/, ' …'));
   const title = `$ ${prompt?.text.replace(pod.metadata.name ?? name, (full) => (full === name ? full : `…${name}`)) ?? kind}`;
-  const container = / (?:-c|--container)[ =]?(\S+)/.exec(prompt?.text.split(' -- ')[0] ?? '')?.[1];
+  const container = lastSegmentOf(urlPathOfLabel(relayed.label));
   const evidence = observedAll([prompt, ...(outcome === 'pending' ? [] : output)]);
   return {
     kind,

@@ -132,8 +132,8 @@ export const budgetForm = defineForm(declaration, (reading) => {
     .sort((a, b) => Number(podStateOf(a) !== 'ready') - Number(podStateOf(b) !== 'ready'));
   const exchange = readExchange(
     reading,
-    'drain',
     (hop) => isEviction(hop) || hop.subject.startsWith('nodes/'),
+    'kubectl drain',
   );
   const colour = cluster.colourOf(pods[0] ?? budget);
   const evidence = stored(key, budget);

@@ -1,14 +1,19 @@
 /** Which Pods run on which nodes, and why: requests, taints, labels, zones and priorities. */
+import { isObject } from '../../../../kube/json/value.ts';
 import { matchesRequiredNodeAffinity } from '../../../../kube/pods/node-selector.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
 import { allOf, observed } from '../../../../protocol/evidence.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
 import { type Box, type Child, column, row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, overlaps, point, rect, rightOf } from '../../../diagram/geometry.ts';
 import { failedRunOf } from '../../../narration/decision/user-plugins.ts';
 import { SCHEDULER } from '../../../cluster-model/components/topology.ts';
 import { bold, TONES } from '../../../shapes/basics.ts';
 import { nodeId } from '../../../shapes/things/node.ts';
+import { requestModelOf, sceneFactsOf } from '../../../trace/api-requests/request-model.ts';
 import { defineForm } from '../../declare.ts';
 import { flow } from '../../parts/layout.ts';
+import { podKeyOf } from '../../parts/pods.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import { componentCard, controllersCard, schedulerCard } from '../components.ts';
@@ -124,24 +129,31 @@ function drawShare(sketch: Sketch, percent: string | undefined, rows: readonly N
   }
 }
 
-/** A refused command that names another node has tried to move the followed Pod there. */
+/** The `spec.nodeName` in the body of a request: an object, a merge patch or a JSON patch. */
+function sentNodeOf({ trace, us }: Reading, request: HopEvent): unknown {
+  const sent = sceneFactsOf(trace, requestModelOf(trace, request, us))?.sent;
+  if (!Array.isArray(sent)) return (sent as Partial<Pod> | undefined)?.spec?.nodeName;
+  return sent.filter(isObject).findLast(({ path }) => path === '/spec/nodeName')?.['value'];
+}
+
+/** A refused request that sets another node has tried to move the followed Pod there. */
 function withRefusedMove(
   node: NodeRow,
   placement: Placement<Reading>,
   exchange: Exchange | undefined,
 ): NodeRow {
-  const { followed } = placement;
-  return followed && exchange?.response && exchange.error && exchange.command.includes(`"${node.name}"`)
-    ? {
-        ...node,
-        ghost: { ...tileOf(followed, placement), kind: 'barred', evidence: observed(exchange.response) },
-      }
+  const { followed, reading } = placement;
+  const { request, response } = exchange ?? {};
+  if (!followed || request?.subject !== podKeyOf(followed) || !response || Number(response.verb) < 400)
+    return node;
+  return node.name !== followed.spec.nodeName && node.name === sentNodeOf(reading, request)
+    ? { ...node, ghost: { ...tileOf(followed, placement), kind: 'barred', evidence: observed(response) } }
     : node;
 }
 
 export const placementForm = defineForm(declaration, (reading) => {
   const placement = readPlacement(reading);
-  const exchange = reading.has('with:kubectl') ? readExchange(reading, '', () => true) : undefined;
+  const exchange = reading.has('with:kubectl') ? readExchange(reading, () => true) : undefined;
   const rows = nodeRowsOf(placement).map((node) => withRefusedMove(node, placement, exchange));
   if (rows.length === 0) return undefined;
   const { trackInMilliCpu, verdicts } = placement;

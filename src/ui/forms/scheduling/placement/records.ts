@@ -217,7 +217,10 @@ export function eventCard({ reading, followed }: Placement<Reading>, scale: Scal
     .objectsAt(reading.us, 'events')
     .map(({ key, object }) => ({ key, ...(object as { reason?: string; message?: string; note?: string }) }))
     .findLast(
-      ({ key, reason }) => reason === 'FailedScheduling' && followed && key.includes(`/${keyOf(followed)}.`),
+      ({ key, reason }) =>
+        reason === 'FailedScheduling' &&
+        followed &&
+        key.replace(/\.[^.]*$/, '').endsWith(`/${keyOf(followed)}`),
     );
   const [sentence = ''] = (event?.message ?? event?.note ?? '').split(/(?<=\.) /);
   const size = Math.min(scale.subject, 20);
