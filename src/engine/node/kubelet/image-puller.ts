@@ -1,6 +1,7 @@
 /** Sees that an image is there. Models images/image_manager.go, with pulls one after the other (serializeImagePulls). */
 import { formatDurationUs } from '../../../base/go/duration.ts';
 import { localBuildNotice } from '../../../kube/support/stand-ins.ts';
+import { pullFailurePrefix } from '../../../kube/pods/pull-failure.ts';
 import { stateWith } from './draft.ts';
 import { containerSpec } from './pod-status.ts';
 import { callFor, withContainerView, withPod } from './cri-calls.ts';
@@ -216,7 +217,7 @@ export function onPullFailed(
     worker,
     'Warning',
     'Failed',
-    `Failed to pull image "${request.image}": ${why}`,
+    pullFailurePrefix(request.image) + why,
     env,
     request.container,
   );

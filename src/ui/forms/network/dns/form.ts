@@ -109,9 +109,11 @@ function targetOf(
     ...rungs.filter(({ outcome }) => outcome === 'found').map(({ service }) => service),
   ];
   const services = cluster.index.list<Service>('services');
+  // A name that has resolved means no other Service, however it begins.
+  const meant = result === 'found' ? undefined : name.split('.')[0];
   const found =
     services.find(({ key }) => wanted.includes(key)) ??
-    services.find(({ object }) => !isSystemObject(object) && object.metadata.name === name.split('.')[0]);
+    services.find(({ object }) => !isSystemObject(object) && object.metadata.name === meant);
   if (found === undefined) return undefined;
   const { key, object: service } = found;
   const connection = name !== '' && result === 'found' ? answeredOf(reading) : undefined;

@@ -1,4 +1,5 @@
 /** Each container's memory on a node, and how it ended. */
+import { scanFlags } from '../../../../base/getopt.ts';
 import { keyOf } from '../../../../kube/json/value.ts';
 import { quantityError, valueOf } from '../../../../kube/notation/quantity.ts';
 import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
@@ -7,7 +8,7 @@ import type { Container, Pod } from '../../../../kube/types/pod.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { inferred, type Cited } from '../../../../protocol/evidence.ts';
 import type { ViewState } from '../../../../protocol/view-state.ts';
-import { SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { lastSegmentOf, SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import { statusField } from '../../../story/poses/fields.ts';
 import { colourOfName, nextAppColour } from '../../../widgets/objects/app-colour.ts';
@@ -66,9 +67,14 @@ export interface Gauge extends Cited {
   readonly call?: HopEvent | undefined;
 }
 
+/** Each of the memory workers of `stress` allocates `--vm-bytes`. */
 function demandOf({ command = [], args = [] }: Container): number {
-  const [, amount, unit] = /--vm-bytes[ =](\d+)([KMG])/.exec([...command, ...args].join(' ')) ?? [];
-  return amount ? valueOf(`${amount}${unit}i`) : 0;
+  const [program = '', ...words] = [...command, ...args];
+  if (lastSegmentOf(program) !== 'stress') return 0;
+  const flags = new Map(scanFlags(words));
+  const workers = Number(flags.get('vm') ?? flags.get('m')) || 0;
+  const [, amount, unit] = /^(\d+)([KMG])$/.exec(flags.get('vm-bytes')?.toUpperCase() ?? '') ?? [];
+  return amount ? workers * valueOf(`${amount}${unit}i`) : 0;
 }
 
 function noteOf({ pod, main }: PodOnNode): string {

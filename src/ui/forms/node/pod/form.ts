@@ -226,7 +226,7 @@ function localCallOf(reading: Reading, { key, node, evidence }: PodOnNode, { spe
   const isLocal = (hop: HopEvent) => cardOfPart(deliveryTo(reading.trace, hop, reading.us)?.to ?? '') === key;
   const request = latestHop(
     reading,
-    (hop) => hop.from.startsWith(sender) && hop.verb === 'GET' && isLocal(hop),
+    (hop) => hop.from.split(/[~/]/, 5).join('/') === sender && hop.verb === 'GET' && isLocal(hop),
   );
   return observedAll([request]) ?? inferred('illustration', [evidence]);
 }

@@ -4,7 +4,7 @@ import type { ContainerRow } from '../../../../protocol/view-state.ts';
 import { point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import { SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { lastSegmentOf, SECOND_IN_US } from '../../../trace/hop-search.ts';
 import type { PodSample } from '../../../trace/kubelet/pod-history.ts';
 import { bold, centred, code, LINE, surface, tint, TONES, word } from '../../../shapes/basics.ts';
 import { blockLook } from '../../../shapes/things/pod.ts';
@@ -59,6 +59,15 @@ function drawSpan(sketch: Sketch, id: string, words: string, colour: string, at:
   sketch.fill(centred({ id, paint }, label.width + at.height * 2 < at.width && label), at);
 }
 
+/** The seconds of a `sleep` that is the container's program or begins its script. Otherwise 0. */
+function firstSleepOf(container: Container | undefined): number {
+  const [program = '', first = '', script = ''] = [...(container?.command ?? []), ...(container?.args ?? [])];
+  const name = lastSegmentOf(program);
+  if (name === 'sleep') return Number(first) || 0;
+  const isScript = ['sh', 'bash'].includes(name) && first === '-c';
+  return isScript ? Number(/^\s*sleep (\d+) *(?:[;\n]|&&|$)/.exec(script)?.[1] ?? 0) : 0;
+}
+
 /** On an empty axis: how long the first container's command sleeps, and a question for the others. */
 export function drawExpectedRun(
   sketch: Sketch,
@@ -66,7 +75,7 @@ export function drawExpectedRun(
   colour: string,
   t: Translate,
 ): void {
-  const n = Number(/sleep (\d+)/.exec(containers[0]?.command?.join(' ') ?? '')?.[1] ?? 0);
+  const n = firstSleepOf(containers[0]);
   if (n === 0) return;
   const pitch = pitchOf(sketch, containers.length);
   for (const [i, { name }] of containers.entries()) {

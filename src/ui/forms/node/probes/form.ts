@@ -115,14 +115,16 @@ function checkOf(pod: Pod, t: Translate): string {
     : '';
 }
 
-const failureOf = ({ trace, us }: Reading, { metadata }: Pod): string =>
-  trace
-    .objectsAt(us, `events/${metadata.namespace}/${metadata.name}.`)
-    .flatMap(
-      ({ object }) =>
-        /statuscode: (\d+)/.exec((object as { readonly message?: string }).message ?? '')?.[1] ?? [],
-    )
-    .at(-1) ?? '';
+function failureOf({ trace, us }: Reading, key: string, container: string, fromUs: number): string {
+  const latest = trace
+    .eventsBetween(fromUs, us)
+    .flatMap(({ reasons = [] }) => reasons)
+    .findLast(
+      ({ reason }) =>
+        reason.rule === 'probe' && reason.subject === key && reason.params?.['container'] === container,
+    );
+  return String(latest?.reason.params?.['statusCode'] ?? '');
+}
 
 const isFailing = ({ lanes }: Row): boolean => lanes.some(({ ticks }) => ticks.some(({ isOk }) => !isOk));
 
@@ -198,7 +200,7 @@ function rowOf(reading: Reading, pod: Pod, fromUs: number, endpoints: readonly s
     isRunning: isContainerRunning(pod, name),
     ip: pod.status?.podIP ?? '',
     check: checkOf(pod, t),
-    failure: failureOf(reading, pod),
+    failure: failureOf(reading, key, name, fromUs),
     threshold,
     unreadyAtUs: probeTicks(samples, name, 'readiness', { fromUs, toUs: us }).findLast(
       ({ isOk, streak }, i) => !isOk && (streak === threshold || (i === 0 && streak > threshold)),

@@ -2,6 +2,8 @@
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { parseImageReference } from '../../../../kube/notation/image-reference.ts';
 import { matchesLabelSelector } from '../../../../kube/notation/labels.ts';
+import { pullFailurePrefix } from '../../../../kube/pods/pull-failure.ts';
+import type { Event } from '../../../../kube/types/event.ts';
 import type { Container, Pod } from '../../../../kube/types/pod.ts';
 import type { PhaseEvent } from '../../../../protocol/trace.ts';
 import { allOf, stateOf, stored, type Cited } from '../../../../protocol/evidence.ts';
@@ -83,8 +85,11 @@ function messageOf({ trace, us }: Reading, own: PodOnNode): Cited & { readonly m
   const { pod, main } = own;
   const event = trace
     .objectsAt(us, `events/${pod.metadata.namespace}/${pod.metadata.name}.`)
-    .map(({ key, object }) => ({ key, object: object as KubeObject & { readonly message?: string } }))
-    .find(({ object }) => object.message?.startsWith(`Failed to pull image "${main.image}"`));
+    .map(({ key, object }) => ({ key, object: object as Event }))
+    .find(
+      ({ object: { involvedObject, message } }) =>
+        involvedObject.uid === pod.metadata.uid && message?.startsWith(pullFailurePrefix(main.image ?? '')),
+    );
   const clauses = (event?.object.message ?? containerRowOf(own)?.message ?? '').split(': ');
   return {
     message: clauses.length > 2 ? `${clauses[0]}: … ${clauses.at(-1)}` : clauses.join(': '),

@@ -99,6 +99,14 @@ function decisiveKeyOf(
   return failed[0] ?? Object.keys(matchLabels)[0] ?? matchExpressions[0]?.key ?? '';
 }
 
+function wasCreatedBy({ trace }: Reading, key: string, pod: Pod, owner: KubeObject): boolean {
+  const first = trace
+    .objectHistory(key)
+    .map(({ object }) => object as Pod | null)
+    .find((version) => version?.metadata.uid === pod.metadata.uid);
+  return controllerOf(first ?? pod)?.uid === owner.metadata.uid;
+}
+
 export function readSelection(reading: Reading): Selection | undefined {
   const { key, cluster, t } = reading;
   const object = cluster.get(key);
@@ -112,7 +120,7 @@ export function readSelection(reading: Reading): Selection | undefined {
   const deleted = changes.slice(changes.findLastIndex(({ verb }) => verb !== 'delete') + 1);
   const surplus = count === desired ? deleted.map((one) => one.key) : [];
   const candidateOf = ([own, pod]: readonly [string, Pod]): Candidate => {
-    const { name = '', labels, deletionTimestamp } = pod.metadata;
+    const { labels, deletionTimestamp } = pod.metadata;
     const isGone = gone.has(own) || deletionTimestamp !== undefined;
     const [labelKey, owner] = [decisiveKeyOf(selector, pod), controllerOf(pod)];
     const value = labels?.[labelKey];
@@ -120,7 +128,7 @@ export function readSelection(reading: Reading): Selection | undefined {
       ...formPodOf(pod, reading),
       evidence: latestEvidence(reading, own, pod),
       // A relabelled Pod is still the same Pod.
-      ...(!isService && name.startsWith(object.metadata.name ?? '') && { colour }),
+      ...(!isService && wasCreatedBy(reading, own, pod, object) && { colour }),
       ...(isGone && { state: 'off' }),
       ...(surplus.includes(own) && { state: 'terminating', colour: TONES.bad }),
       app: '',
