@@ -162,9 +162,7 @@ function registryBox(
         outcomeMark(isFound, scale.label),
         code(elide(tag, isNarrow ? 5 : 9), scale.subject),
       ),
-      !isFound &&
-        failure?.message.endsWith('not found') &&
-        word(t('form.config.missing'), scale.label, TONES.bad),
+      !isFound && failure?.isMissing && word(t('form.config.missing'), scale.label, TONES.bad),
     );
   };
   return panel(

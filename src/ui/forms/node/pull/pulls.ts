@@ -1,12 +1,14 @@
 /** The images that a workload's Pods need, and what the registry has answered. */
-import type { KubeObject } from '../../../../kube/json/value.ts';
+import { keyOf, type KubeObject } from '../../../../kube/json/value.ts';
 import { parseImageReference } from '../../../../kube/notation/image-reference.ts';
 import { matchesLabelSelector } from '../../../../kube/notation/labels.ts';
 import { pullFailurePrefix } from '../../../../kube/pods/pull-failure.ts';
 import type { Event } from '../../../../kube/types/event.ts';
 import type { Container, Pod } from '../../../../kube/types/pod.ts';
-import type { PhaseEvent } from '../../../../protocol/trace.ts';
+import type { HopEvent, PhaseEvent } from '../../../../protocol/trace.ts';
 import { allOf, stateOf, stored, type Cited } from '../../../../protocol/evidence.ts';
+import { responseTo } from '../../../trace/hop-search.ts';
+import { latestHop } from '../../parts/sources.ts';
 import type { Reading } from './declaration.ts';
 import {
   containerRowOf,
@@ -52,7 +54,7 @@ export interface Pulls extends Cited {
   /** How many other images the Pod needs. */
   readonly otherImageCount: number;
   /** The first Pod whose pull has failed, with the message of its Event. */
-  readonly failure: (Pull & Cited & { readonly message: string }) | undefined;
+  readonly failure: (Pull & Cited & { readonly message: string; readonly isMissing: boolean }) | undefined;
 }
 
 function pullOf(reading: Reading, found: PodOnNode): Pull {
@@ -97,6 +99,20 @@ function messageOf({ trace, us }: Reading, own: PodOnNode): Cited & { readonly m
   };
 }
 
+/** The registry has answered the latest finished pull by saying that it does not have the image. */
+function isMissing(reading: Reading, { key, pod, main }: PodOnNode): boolean {
+  const responseOf = (request: HopEvent) => responseTo(reading.trace, request, reading.us);
+  const pull = latestHop(
+    reading,
+    (hop) =>
+      hop.verb === 'PullImage' &&
+      hop.subject === key &&
+      hop.label === `${keyOf(pod)}/${main.name}` &&
+      responseOf(hop) !== undefined,
+  );
+  return pull !== undefined && responseOf(pull)?.failure === 'missing-image';
+}
+
 export function pullsOf(reading: Reading): Pulls | undefined {
   const { key, cluster, topology } = reading;
   const workload = key.startsWith('pods/') ? undefined : cluster.index.get<Workload>(key);
@@ -139,6 +155,10 @@ export function pullsOf(reading: Reading): Pulls | undefined {
     otherImageCount: new Set(containersOf(own.pod).map(({ image }) => image)).size - 1,
     registry: reference.registry,
     repository: reference.repository.replace('library/', ''),
-    failure: failed && { ...failed, ...messageOf(reading, failed.own) },
+    failure: failed && {
+      ...failed,
+      ...messageOf(reading, failed.own),
+      isMissing: isMissing(reading, failed.own),
+    },
   };
 }
