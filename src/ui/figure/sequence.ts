@@ -173,7 +173,7 @@ function innerLines(trace: TraceWindow, call: Call, t: Translate): readonly Sequ
     ];
   }
   if (kind !== 'read') return [];
-  const origin = originOf(sourcesOf([call], clusterAt(trace, request.atUs), new Set())[0]);
+  const origin = originOf(sourcesOf([call], clusterAt(trace, request.atUs))[0]);
   if (origin === 'cached') return [line('request', APISERVER, APISERVER, t('figure.cache'))];
   return origin === 'direct' ? [line('request', APISERVER, ETCD, t('figure.read'))] : [];
 }

@@ -1,4 +1,5 @@
 /** Chooses a terminal's command by the programs that it has run. */
+import { callsIn, callsOfLine } from './program-calls.ts';
 import type { ProgramCall } from '../../protocol/program-call.ts';
 import type { HopEvent, LogEvent } from '../../protocol/trace.ts';
 import { countUpTo } from './sorted-index.ts';
@@ -17,11 +18,7 @@ function programsOf(trace: TraceWindow, us: number, command: TerminalCommand): r
   const rest = exit
     ? [exit]
     : trace.hops.slice(upTo(prompt.atUs - 1), upTo(us)).filter((hop) => hop.programs);
-  const calls = [...output, ...rest]
-    .toSorted((a, b) => a.id - b.id)
-    .flatMap(({ programs }) => programs?.calls ?? [])
-    .filter((call) => call.prompt === prompt.id);
-  return [...new Map(calls.map((call) => [call.id, call])).values()].toSorted((a, b) => a.id - b.id);
+  return callsOfLine(prompt, callsIn([...output, ...rest]));
 }
 
 /** With `test`, the latest one that has run such a program. */
@@ -37,8 +34,6 @@ export function latestCommand(
   }
   return undefined;
 }
-
-export const isKubectl = ({ command }: ProgramCall): boolean => command.split(' ')[0] === 'kubectl';
 
 /** Such as `get` or `rollout`. */
 export const subcommandOf = ({ command }: ProgramCall): string => command.split(' ')[1] ?? '';

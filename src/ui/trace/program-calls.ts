@@ -1,16 +1,27 @@
 /** What the programs of a command line have reported. */
 import { type ProgramCall, resultOf } from '../../protocol/program-call.ts';
+import type { HopEvent, LogEvent } from '../../protocol/trace.ts';
 import type { TerminalCommand } from './terminal-commands.ts';
 import type { TraceWindow } from './trace-window.ts';
 
 export const isKubectl = ({ command }: ProgramCall): boolean => command.split(' ')[0] === 'kubectl';
 
-/** The latest report of each of the line's kubectl calls. A call is missing until the line prints or exits. */
-export function kubectlCallsOf({ prompt, output, exit }: TerminalCommand): readonly ProgramCall[] {
-  const reports = [...output, exit].flatMap((log) => log?.programs?.calls ?? []);
-  const own = reports.filter((call) => call.prompt === prompt.id && isKubectl(call));
-  return [...new Map(own.map((call) => [call.id, call])).values()];
+/** The latest report of each call, including those of earlier lines' background jobs. */
+export function callsIn(events: readonly (LogEvent | HopEvent)[]): ReadonlyMap<number, ProgramCall> {
+  const calls = events.toSorted((a, b) => a.id - b.id).flatMap(({ programs }) => programs?.calls ?? []);
+  return new Map(calls.map((call) => [call.id, call]));
 }
+
+/** In the order in which they have started. */
+export const callsOfLine = (
+  prompt: LogEvent,
+  all: ReadonlyMap<number, ProgramCall>,
+): readonly ProgramCall[] =>
+  [...all.values()].filter((call) => call.prompt === prompt.id).toSorted((a, b) => a.id - b.id);
+
+/** The latest report of each of the line's kubectl calls. A call is missing until the line prints or exits. */
+export const kubectlCallsOf = ({ prompt, output, exit }: TerminalCommand): readonly ProgramCall[] =>
+  callsOfLine(prompt, callsIn(exit ? [...output, exit] : output)).filter(isKubectl);
 
 /** The first program that a line typed at `us` has reported. */
 export function firstCallAt(trace: TraceWindow, us: number): ProgramCall | undefined {

@@ -1,8 +1,9 @@
 /** The cards that the forms about the API share: clients, kube-apiserver and etcd. */
 import type { KubeObject } from '../../../kube/json/value.ts';
+import { isKubectl } from '../../trace/program-calls.ts';
 import { type Box, type BoxOptions, type Child, column, row } from '../../diagram/box.ts';
 import { wrapText } from '../../diagram/measure-text.ts';
-import { isKubectl, latestCommand } from '../../trace/latest-command.ts';
+import { latestCommand } from '../../trace/latest-command.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import type { Gate, Tone } from '../../shapes/poses/pose.ts';
 import { gateBox } from '../../shapes/control-plane/apiserver.ts';

@@ -2,7 +2,6 @@
 import { isRejected, printedPodStatus } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { keyOf } from '../../../kube/json/value.ts';
-import { isRejected } from '../../../kube/pods/rejection.ts';
 import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';

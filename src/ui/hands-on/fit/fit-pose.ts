@@ -3,7 +3,6 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import { isPodTerminal, isRejected } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
-import { isRejected } from '../../../kube/pods/rejection.ts';
 import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import { type Cited, type Evidence, inferred, stored } from '../../../protocol/evidence.ts';
 import type { Explanation, NodeFit, Obstacle, SpreadCounts } from '../../../scheduling/explanation.ts';

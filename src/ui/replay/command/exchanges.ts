@@ -1,5 +1,6 @@
 /** Splits what a command line did into exchanges: the requests of one program, with the output that they led to. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { callsIn } from '../../trace/program-calls.ts';
 import type { EventId } from '../../../protocol/ids.ts';
 import type { HopEvent, NoteEvent, PhaseEvent, TraceEvent } from '../../../protocol/trace.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
@@ -13,7 +14,7 @@ import { isNotice } from './notice.ts';
 import type { Command, Exchange } from './command.ts';
 import { failedRunOf, mainRunOf } from './local-run.ts';
 import { piecesOf, type Printed } from './printed.ts';
-import { callsIn, hasBackgroundJob, logsOf, type Run, runsOf } from './runs.ts';
+import { hasBackgroundJob, logsOf, type Run, runsOf } from './runs.ts';
 import { type Sender, sendersOf } from './senders.ts';
 import { hasSeparateTables, withOwnTables } from './tables.ts';
 import { unsentPartOf, withUnsentKind } from './unsent.ts';

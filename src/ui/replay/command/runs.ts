@@ -1,6 +1,7 @@
 /** The programs that a line has run, and how the shell has connected them. */
+import { callsOfLine } from '../../trace/program-calls.ts';
 import type { ProgramCall } from '../../../protocol/program-call.ts';
-import type { HopEvent, LogEvent } from '../../../protocol/trace.ts';
+import type { LogEvent } from '../../../protocol/trace.ts';
 import type { TerminalCommand } from '../../trace/terminal-commands.ts';
 
 export interface Run extends ProgramCall {
@@ -52,12 +53,6 @@ const NO_FAILURES = new Set([
 const hasFailed = ({ exitCode, results }: ProgramCall): boolean =>
   exitCode === undefined ? results.some(({ kind }) => !NO_FAILURES.has(kind)) : !FINE_CODES.has(exitCode);
 
-/** The latest report of each call, including those of earlier lines' background jobs. */
-export function callsIn(events: readonly (LogEvent | HopEvent)[]): ReadonlyMap<number, ProgramCall> {
-  const calls = events.toSorted((a, b) => a.id - b.id).flatMap(({ programs }) => programs?.calls ?? []);
-  return new Map(calls.map((call) => [call.id, call]));
-}
-
 export const logsOf = ({ output, exit }: TerminalCommand): readonly LogEvent[] =>
   exit ? [...output, exit] : output;
 
@@ -66,7 +61,7 @@ export const hasBackgroundJob = (prompt: LogEvent, logs: readonly LogEvent[]): b
   logs.some(({ programs }) => programs?.calls.some((call) => call.isBackground && call.prompt === prompt.id));
 
 export function runsOf(prompt: LogEvent, all: ReadonlyMap<number, ProgramCall>): readonly Run[] {
-  const calls = [...all.values()].filter((call) => call.prompt === prompt.id).toSorted((a, b) => a.id - b.id);
+  const calls = callsOfLine(prompt, all);
   // A loop that reads a pipe begins with its first command.
   const readers = new Map(calls.toReversed().map((call) => [call.stdin, call]));
   const runs = new Map<ProgramCall, Run>();

@@ -3,7 +3,7 @@ import { ownValue } from '../../../base/lookup.ts';
 import type { ChartRepository } from '../../../protocol/local-fact.ts';
 import { resultOf, resultsOf } from '../../../protocol/program-call.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { callsIn } from '../command/runs.ts';
+import { callsIn } from '../../trace/program-calls.ts';
 import { firstOf } from '../parts/first-of.ts';
 import { type Chip, chipSheet, type Look, type Row, rowOf, tableSheet } from './table.ts';
 import { type LocalRun, type Remote, type View, type ViewFinder } from './view.ts';

@@ -7,7 +7,6 @@ import { isSystemObject } from '../../../kube/relations/app.ts';
 import { releaseIdOf } from '../../../kube/relations/helm-releases.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import { isRejected } from '../../../kube/pods/rejection.ts';
 import { hasGivenUp } from './retries.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Text } from '../../../protocol/text.ts';

@@ -1,9 +1,10 @@
 /** The API servers behind their load balancer, with a line from each client to the replica that it uses. */
 import { appOf } from '../../../../kube/relations/app.ts';
+import { isKubectl } from '../../../trace/program-calls.ts';
 import { type Cited, stateOf } from '../../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
-import { isKubectl, latestCommand, subcommandOf } from '../../../trace/latest-command.ts';
+import { latestCommand, subcommandOf } from '../../../trace/latest-command.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import { bold, code, icon, QUIET, surface, TONES, word } from '../../../shapes/basics.ts';

@@ -1,5 +1,6 @@
 /** Each of a node's manifest files, the container that the kubelet runs from it, and its mirror Pod in the API. */
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { isKubectl } from '../../../trace/program-calls.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { latestHop, createRequestOf, together } from '../../parts/sources.ts';
@@ -7,7 +8,7 @@ import { allOf, observed, observedAll, stateOf, stored, type Cited } from '../..
 import { type Box, type BoxOptions, type Child, column, row } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { lastSegmentOf } from '../../../trace/hop-search.ts';
-import { isKubectl, latestCommand, subcommandOf } from '../../../trace/latest-command.ts';
+import { latestCommand, subcommandOf } from '../../../trace/latest-command.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { APISERVER, KUBECTL, type Machine } from '../../../cluster-model/components/topology.ts';
 import {
