@@ -1,7 +1,7 @@
 /** Hands the pictures of a story to the audit, as plain data. */
+import { type CitedText, citedText, factsOf } from '../../src/protocol/cited-text.ts';
 import { type StepPicture, stepPictures } from '../../scripts/screens/step-pictures.ts';
-import { type Evidence, observedAll } from '../../src/protocol/evidence.ts';
-import type { Text } from '../../src/protocol/text.ts';
+import { type Evidence, observed } from '../../src/protocol/evidence.ts';
 import type { NoteEvent } from '../../src/protocol/trace.ts';
 import type { Frame } from '../../src/ui/diagram/frame.ts';
 import type { TracedRun } from '../../src/ui/figure/step-scene.ts';
@@ -21,7 +21,7 @@ export const AUDITED = { t: translatorFor('en'), area: AREAS.wide, shares: [1] }
 type Moment = Omit<HeldFrame, 'items' | 'wires' | 'captions'>;
 
 /** Leaves out a variable that the sentence does not show, and one that is itself a translated word. */
-function withShownVariables({ code, params = {} }: Text): Text {
+function withShownVariables({ code, params = {}, sources }: CitedText): CitedText {
   const sayWith = (name: string, value: string | number) =>
     AUDITED.t.say({ code, params: { ...params, [name]: value } });
   // The two other values are plurals, so that a number that only chooses a sentence makes no difference.
@@ -31,6 +31,7 @@ function withShownVariables({ code, params = {} }: Text): Text {
       : !TRANSLATED_WORDS.has(value) && sayWith(name, `${value}?`).includes(`${value}?`);
   return {
     code,
+    sources,
     params: Object.fromEntries(Object.entries(params).filter(([name, value]) => isShown(name, value))),
   };
 }
@@ -38,7 +39,7 @@ function withShownVariables({ code, params = {} }: Text): Text {
 export function heldFrameOf(
   { frame, overlays }: Pick<StepPicture, 'frame' | 'overlays'>,
   moment: Moment,
-  texts: readonly Text[] = [],
+  texts: readonly CitedText[] = [],
 ): HeldFrame {
   const above = overlayShapesOf(overlays);
   return {
@@ -74,20 +75,26 @@ function momentOf({ step, frame }: StepPicture, first: StoryStep, trace: TraceWi
   const atUs = step.standUs;
   if (step.kind === 'replay') {
     const sinceUs = trace.eventById(step.root)?.atUs ?? 0;
-    return { atUs, sinceUs, action: step.root, captionEvidence: step.evidence };
+    return { atUs, sinceUs, action: step.root };
   }
-  if (step.kind === 'motion') return { atUs, sinceUs: first.atUs, captionEvidence: step.evidence };
+  if (step.kind === 'motion') return { atUs, sinceUs: first.atUs };
   const shown = asLessonStep(step)?.recalled ?? step;
-  const own = step.kind === 'lesson' ? undefined : [observedAll([step.event]) ?? []].flat();
-  return { atUs: shown.standUs, sinceUs: earliestUsOf(frame, trace, shown.atUs), captionEvidence: own };
+  return { atUs: shown.standUs, sinceUs: earliestUsOf(frame, trace, shown.atUs) };
 }
+
+/** A narrated step speaks of one event. */
+const captionsOf = (step: StoryStep): readonly CitedText[] =>
+  step.kind === 'narrated' || step.kind === 'reconcile'
+    ? [step.what, step.why].map(({ code, params }) => citedText(code, factsOf(params, observed(step.event))))
+    : [step.what, step.why];
 
 export const heldFramesOf = (trace: TraceWindow, pictures: readonly StepPicture[]): readonly HeldFrame[] =>
   pictures.map((picture) =>
-    heldFrameOf(picture, momentOf(picture, pictures[0]?.step ?? picture.step, trace), [
-      picture.step.what,
-      picture.step.why,
-    ]),
+    heldFrameOf(
+      picture,
+      momentOf(picture, pictures[0]?.step ?? picture.step, trace),
+      captionsOf(picture.step),
+    ),
   );
 
 export const auditPictures = (trace: TraceWindow, pictures: readonly StepPicture[]): Report =>

@@ -1,5 +1,6 @@
 /** Everything that can be audited, as reports with titles. */
 import { basename } from 'node:path';
+import { citedText } from '../../src/protocol/cited-text.ts';
 import { counterexampleFolders, lessonFolders, readLessonFolder } from '../../scripts/build/lesson-files.ts';
 import { architectureClips, playedPictures, stepPictures } from '../../scripts/screens/step-pictures.ts';
 import { type PlayedLesson, runLesson } from '../../src/ui/learn/player/testing/run-lesson.ts';
@@ -74,7 +75,7 @@ function* forms({ names, seeds }: Choice): Iterable<Audited> {
     for (const { title, name, run, draw } of formCasesOf(seed, AUDITED.t, names)) {
       const { frame } = draw(AUDITED.area);
       const sinceUs = earliestUsOf(frame, run.trace, run.sinceUs);
-      const held = heldFrameOf({ frame }, { atUs: run.us, sinceUs, captionEvidence: [] }, [{ code: title }]);
+      const held = heldFrameOf({ frame }, { atUs: run.us, sinceUs }, [citedText(title)]);
       yield { title: `${title} (seed ${seed})`, kind: name, report: auditFrames(run.trace, [held]) };
     }
 }

@@ -1,5 +1,5 @@
 /** Story steps: the captioned moments of a story, and the interface that supplies them. */
-import type { Evidence } from '../../protocol/evidence.ts';
+import type { Caption } from '../../protocol/cited-text.ts';
 import type { EventId } from '../../protocol/ids.ts';
 import type { Text } from '../../protocol/text.ts';
 import { countUpTo } from '../trace/sorted-index.ts';
@@ -41,14 +41,11 @@ export interface NarratedStep extends BaseStep {
   readonly concerns?: readonly string[];
 }
 
-export interface CitedCaption {
-  /** What the caption's names and numbers rest on, beside the evidence in the step's picture. */
-  readonly evidence: readonly Evidence[];
-}
-
 /** A step in the replay of a command or a fault. */
-export interface ReplayStep extends Omit<NarratedStep, 'kind'>, CitedCaption {
+export interface ReplayStep extends Omit<NarratedStep, 'kind' | keyof Caption>, Caption {
   readonly kind: 'replay';
+  /** The requests and printed lines that it shows, if they decide its place among the other steps. */
+  readonly events?: readonly EventId[];
   /** The name of its chapter. */
   readonly title: Text;
   /** Missing if the step only repeats the narrator's caption. */
@@ -64,8 +61,8 @@ interface TimedStep extends BaseStep {
 
 /** A motion of one Pod's path, which has its own picture and progress row. Only a stuck Pod's has a root and concerns. */
 export interface MotionStep
-  extends TimedStep,
-    CitedCaption,
+  extends Omit<TimedStep, keyof Caption>,
+    Caption,
     Partial<Pick<NarratedStep, 'root' | 'concerns'>> {
   readonly kind: 'motion';
 }
@@ -75,7 +72,7 @@ export interface ReconcileStep extends TimedStep {
   readonly kind: 'reconcile';
 }
 
-export interface LessonStoryStep extends TimedStep {
+export interface LessonStoryStep extends Omit<TimedStep, keyof Caption>, Caption {
   readonly kind: 'lesson';
   readonly subjects: Direction['subjects'];
   /** Which step this is, from 1, and how many there are. */

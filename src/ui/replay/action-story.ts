@@ -1,11 +1,9 @@
 /** The story of a command or a fault, as Replay plays it. A pure function of the trace. */
 import type { KubeObject } from '../../kube/json/value.ts';
 import { memoizeByIdentity } from '../../base/collections/memo.ts';
-import type { EventId } from '../../protocol/ids.ts';
-import type { Evidence } from '../../protocol/evidence.ts';
 import type { NoteEvent } from '../../protocol/trace.ts';
 import type { Translate } from '../kit/i18n.ts';
-import { formSteps } from '../narration/outline/outline.ts';
+import { formSteps, narratedCaptionOf } from '../narration/outline/outline.ts';
 import { commandSteps } from '../narration/replay-steps.ts';
 import type { NarratedStep, ReplayStep } from '../narration/story-step.ts';
 import { openExitOf } from '../story/motions/kubelet-waits.ts';
@@ -39,10 +37,11 @@ function episodeOf(trace: TraceWindow, action: NoteEvent): Episode {
 }
 
 /** The action has not had its effect, and no write says why: a component is down, or a finalizer stays. */
-const stall = ({ writes }: Episode, { what, why, standUs, subject }: NarratedStep): Motion => ({
-  atUs: standUs,
+const stall = ({ writes }: Episode, end: NarratedStep): Motion => ({
+  atUs: end.standUs,
   writes: [],
   show(cluster, t) {
+    const { subject } = end;
     const subjects = cluster.index.get(subject) ? [subject] : keysOf(writes.slice(-1));
     const fields = subjects.map((key) => {
       const value = cluster.isGone(key)
@@ -50,14 +49,9 @@ const stall = ({ writes }: Episode, { what, why, standUs, subject }: NarratedSte
         : (statusField(cluster.get(key) as KubeObject)?.value ?? t('stage.waiting'));
       return [key, [{ name: 'status', value, look: 'stamp', tone: 'warning' }]] as const;
     });
-    return { chapter: 'result', what, why, subjects, fields: new Map(fields) };
+    return { chapter: 'result', ...narratedCaptionOf(cluster.trace, end), subjects, fields: new Map(fields) };
   },
 });
-
-const eventsOf = (evidence: Evidence): readonly EventId[] => {
-  if (evidence.kind === 'observed') return evidence.events;
-  return evidence.kind === 'all' ? evidence.of.flatMap(eventsOf) : [];
-};
 
 /** A waiting client may see a result before the last write of the grouped step that leads to it. */
 function causingSteps(
@@ -66,14 +60,12 @@ function causingSteps(
   motions: readonly ReplayStep[],
 ): readonly ReplayStep[] {
   if (!isDrawnStep(step)) return [];
-  const latest = step.evidence.flatMap(eventsOf).reduce((a, b) => Math.max(a, b), 0);
+  const latest = (step.events ?? []).reduce((a, b) => Math.max(a, b), 0);
   const chain = trace.causesOf(latest);
   const message = chain.find(({ kind }) => kind === 'hop');
   if (message === undefined || !isWatchEvent(message)) return [];
   const causes = new Set(chain.map(({ id }) => id));
-  return motions.filter(({ evidence, root }) =>
-    evidence.flatMap(eventsOf).some((id) => id !== root && causes.has(id)),
-  );
+  return motions.filter(({ events = [] }) => events.some((id) => causes.has(id)));
 }
 
 /** A form shows a true instant, so it keeps its time, and a motion that would overlap it plays afterwards. */
@@ -140,7 +132,7 @@ function endingOf(
         : {
             atUs: end.standUs,
             writes: [],
-            show: () => ({ chapter: 'result', what: end.what, why: end.why, subjects: [] }),
+            show: () => ({ chapter: 'result', ...narratedCaptionOf(trace, end), subjects: [] }),
           },
     ],
     last,

@@ -1,5 +1,5 @@
 /** Chooses each exchange's picture by its kind, and turns the pictures into steps. */
-import { allOf, type Evidence, observed, observedAll } from '../../protocol/evidence.ts';
+import type { EventId } from '../../protocol/ids.ts';
 import type { Translate } from '../kit/i18n.ts';
 import type { ReplayStep } from '../narration/story-step.ts';
 import type { DrawnStep } from '../story/stage-step.ts';
@@ -45,9 +45,9 @@ const PICTURES: Readonly<Record<ExchangeKind, Picture>> = {
 };
 
 function drawnStepOf(
-  { atUs, chapter, subjects = [], evidence: own = [], ...shot }: Shot,
+  { atUs, chapter, subjects = [], ...shot }: Shot,
   { id, atUs: startUs }: Command['action'],
-  evidence: Evidence,
+  events: readonly EventId[],
 ): DrawnStep {
   const standUs = Math.max(atUs, startUs + MOTION_IN_US + 1);
   return {
@@ -56,7 +56,7 @@ function drawnStepOf(
     atUs: standUs - MOTION_IN_US,
     standUs,
     event: 0,
-    evidence: [evidence, ...own],
+    events,
     lights: subjects,
     subjects: [],
     subject: subjects[0] ?? '',
@@ -67,12 +67,11 @@ function drawnStepOf(
   };
 }
 
-/** The typed line, and the exchange's messages and output up to an instant. */
-function evidenceOf({ calls, hops, output }: Exchange, { action, prompt }: Command, us: number): Evidence {
-  const groups = [calls.map(({ request }) => request), hops, output];
-  const cited = groups.flatMap((events) => observedAll(events.filter(({ atUs }) => atUs <= us)) ?? []);
-  return allOf(observed(action, prompt), ...cited);
-}
+/** The exchange's messages and output up to an instant. */
+const eventsOf = ({ calls, hops, output }: Exchange, us: number): readonly EventId[] =>
+  [...calls.map(({ request }) => request), ...hops, ...output].flatMap(({ id, atUs }) =>
+    atUs <= us ? id : [],
+  );
 
 /** A program reads to prepare its next request, and neither prints the result nor passes it on. */
 const isPreliminary = ({ kind, output, isFollowed, run }: Exchange): boolean =>
@@ -90,7 +89,7 @@ export function exchangeSteps(command: Command, t: Translate): readonly DrawnSte
     .filter((exchange) => !isPreliminary(exchange))
     .flatMap((exchange) =>
       PICTURES[exchange.kind](exchange, command, t).map((shot) =>
-        drawnStepOf(shot, action, evidenceOf(exchange, command, shot.atUs)),
+        drawnStepOf(shot, action, eventsOf(exchange, shot.atUs)),
       ),
     );
 }

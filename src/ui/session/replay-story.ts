@@ -57,7 +57,8 @@ export class ReplayStory implements StorySource {
   #mainSteps(): readonly StoryStep[] {
     const { trace, state } = this.#session;
     const { id } = this.#action;
-    if (this.#playsEveryMessage) return commandSteps(trace, 3, id).steps.map(withTitle);
+    if (this.#playsEveryMessage)
+      return commandSteps(trace, 3, id).steps.map((step) => withTitle(trace, step));
     // The overview of a federation is a picture of its own, which plays what passes between the clusters.
     return state.allClusters
       ? narratedSteps(trace, id)

@@ -1,7 +1,6 @@
 /** A Pod's path as story steps, for the first page and Show scheduling. */
 
 import { memoizeByIdentity } from '../../base/collections/memo.ts';
-import { type Evidence, observed, stored } from '../../protocol/evidence.ts';
 import type { Translate } from '../kit/i18n.ts';
 import type { Chapter, Ending, MotionStep, StorySource } from '../narration/story-step.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
@@ -66,12 +65,6 @@ function endingOf(path: readonly PodMotion[]): Ending | undefined {
   return isRestarted || last.kind === 'summary' || last.kind === 'remove' ? 'done' : undefined;
 }
 
-const evidenceOf = ({ event, writes, evidence = [] }: PodMotion): readonly Evidence[] => [
-  ...(event === 0 ? [] : [observed(event)]),
-  ...writes.map(({ key, object }) => stored(key, object)),
-  ...evidence,
-];
-
 function pathSteps(
   trace: TraceWindow,
   key: string,
@@ -104,7 +97,6 @@ function pathSteps(
       atUs: motion.fromUs,
       standUs: motion.atUs,
       ...motion.words,
-      evidence: evidenceOf(motion),
       event: motion.event,
       lights: [key],
       subject: key,

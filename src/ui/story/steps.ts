@@ -1,5 +1,4 @@
 /** Turns motions into story steps, which the playhead and the caption follow. */
-import { observed } from '../../protocol/evidence.ts';
 import type { Translate } from '../kit/i18n.ts';
 import { failedRequestsOf } from '../narration/outline/failed-requests.ts';
 import type { ReplayStep, StoryStep } from '../narration/story-step.ts';
@@ -133,11 +132,7 @@ export function stepsOf(
       standUs,
       what,
       why,
-      evidence: [
-        observed(action, ...motion.writes.map(({ request }) => request)),
-        ...[...subjects, ...(shot.sources ?? [])].map((key) => cluster.evidenceOf(key)),
-        ...(motion.evidence ?? []),
-      ],
+      events: motion.writes.map(({ request }) => request.id),
       event: trails.find(({ kind }) => kind === 'write')?.hops[0] ?? 0,
       lights: subjects,
       ...shot.picture,

@@ -1,4 +1,4 @@
-import type { Text } from '../../protocol/text.ts';
+import { type Caption, citedCaption, type Variables } from '../../protocol/cited-text.ts';
 import { markedCode, registerTranslations, type Translations } from '../kit/catalog.ts';
 import en from '../kit/i18n/en/stage.json';
 import zhCN from '../kit/i18n/zh-CN/stage.json';
@@ -30,11 +30,5 @@ export type What = Named<'what'>;
 export type Why = Named<'why'>;
 export type ChapterName = Named<'chapter'>;
 
-export const caption = (
-  what: What,
-  why: Why,
-  params: Text['params'] = {},
-): { readonly what: Text; readonly why: Text } => ({
-  what: { code: `stage.${what}.what`, params },
-  why: { code: `stage.${why}.why`, params },
-});
+export const caption = (what: What, why: Why, variables: Variables = {}): Caption =>
+  citedCaption(`stage.${what}.what`, `stage.${why}.why`, variables);

@@ -1,23 +1,16 @@
-/** Each name and number in a caption occurs in what the step cites, or is a count or a duration of it. */
+/** Each name and number in a caption occurs in what its variable cites, or is a count or a duration of that. */
 import type { Evidence } from '../../../src/protocol/evidence.ts';
 import type { TraceEvent } from '../../../src/protocol/trace.ts';
-import { append, leavesOf, sourcesOf } from './history.ts';
+import { sourcesOf } from './history.ts';
 import type { Problem } from './input.ts';
 import { type Check, occursIn, type Picture } from './picture.ts';
 
 /** A duration may be given in minutes, seconds or milliseconds. */
 const UNITS_IN_US = [60_000_000, 1_000_000, 1000];
 /** Bounds the pairs of instants. */
-const INSTANTS_MAX = 60;
-
-interface Support {
-  /** All cited things, as JSON. */
-  readonly text: string;
-  readonly counts: ReadonlySet<number>;
-  readonly instantsUs: readonly number[];
-  /** Of each group of requests, until their responses. */
-  readonly meansInUs: readonly number[];
-}
+const INSTANTS_MAX = 20;
+const NOISE =
+  /^(?:id|cause|exchange|of|atUs|dueAtUs|sizeInBytes|uid|resourceVersion|generation|observedGeneration)$|Time(?:stamp)?$/;
 
 /** A request comes with its response, and with what kube-apiserver recorded while it handled it. */
 function contextOf(event: TraceEvent, { history }: Picture): readonly TraceEvent[] {
@@ -32,104 +25,91 @@ function contextOf(event: TraceEvent, { history }: Picture): readonly TraceEvent
   ];
 }
 
+/** A fault's note names the fault, whose settings the run keeps beside it. */
+const faultsOf = (event: TraceEvent, { history: { record } }: Picture): readonly unknown[] =>
+  event.kind === 'note' && event.code === 'root.fault'
+    ? [record.faultsAt(event.atUs - 1), record.faultsAt(event.atUs)]
+    : [];
+
 function contentsOf(source: Evidence, picture: Picture): readonly unknown[] {
   const { history, frame } = picture;
   if (source.kind === 'observed')
-    return history.eventsIn(source).flatMap((event) => contextOf(event, picture));
+    return history.eventsIn(source).map((event) => [contextOf(event, picture), faultsOf(event, picture)]);
   if (source.kind === 'state')
     return [source.part, history.record.viewStateAt(source.part, source.atUs ?? frame.atUs)];
-  if (source.kind !== 'object') return [source];
-  // A caption may name the value that a write has replaced.
-  const versions = history
-    .lifeOf(source.uid)
-    .filter(({ fromUs, toUs }) => fromUs <= frame.atUs && toUs >= frame.sinceUs);
-  return [source.key, history.version(source)?.object, ...versions.map(({ object }) => object)];
+  return source.kind === 'object' ? [source.key, history.version(source)?.object] : [source];
 }
 
-/** How many things each citation has, and how many objects of each resource there are. */
-function countsIn(all: readonly Evidence[], picture: Picture): ReadonlySet<number> {
-  const sizeOf = (one: Evidence): readonly number[] => {
-    if (one.kind === 'inferred') return one.from.flatMap(sizeOf);
-    if ('of' in one) return [one.of.length, leavesOf(one).length, ...one.of.flatMap(sizeOf)];
-    return one.kind === 'observed' ? [one.events.length] : [];
-  };
-  const keys = new Map<string, string[]>();
-  for (const some of [all, picture.frame.captionEvidence ?? []])
-    for (const source of some.flatMap(sourcesOf))
-      if ('key' in source)
-        for (const group of ['', source.key.split('/')[0]])
-          append(keys, `${some === all} ${group}`, source.key);
-  return new Set([1, ...all.flatMap(sizeOf), ...[...keys.values()].map((own) => new Set(own).size)]);
+const textOf = (evidence: Evidence, picture: Picture): string =>
+  JSON.stringify(
+    sourcesOf(evidence).map((source) => contentsOf(source, picture)),
+    (key, value: unknown) => (NOISE.test(key) ? undefined : value),
+  );
+
+/** A sentence that is built from several facts may have several counts. */
+function countsIn(evidence: Evidence): readonly number[] {
+  if (evidence.kind === 'inferred') return evidence.from.flatMap(countsIn);
+  if (!('of' in evidence)) return [];
+  return evidence.kind === 'count' ? [evidence.of.length] : evidence.of.flatMap(countsIn);
 }
 
-function meanLatencyInUsOf(source: Evidence, { history }: Picture): number {
-  const latenciesInUs = history.eventsIn(source).flatMap((event) => {
+function instantsOf(source: Evidence, picture: Picture): readonly number[] {
+  const { history, frame } = picture;
+  if (source.kind === 'object') return [history.version(source)?.fromUs ?? frame.atUs];
+  if (source.kind === 'state' || source.kind === 'absent') return [source.atUs ?? frame.atUs];
+  return history.eventsIn(source).flatMap((event) => {
+    const answer = event.kind === 'hop' ? history.answerOf(event) : undefined;
+    return event.kind === 'hop'
+      ? [event.atUs, event.dueAtUs, ...(answer ? [answer.dueAtUs] : [])]
+      : event.atUs;
+  });
+}
+
+function meanLatencyInUsOf(evidence: Evidence, { history }: Picture): number {
+  const latenciesInUs = history.eventsIn(evidence).flatMap((event) => {
     const answer = event.kind === 'hop' ? history.answerOf(event) : undefined;
     return answer ? answer.dueAtUs - event.atUs : [];
   });
   return latenciesInUs.reduce((sum, one) => sum + one, 0) / latenciesInUs.length;
 }
 
-function supportOf(picture: Picture): Support {
-  const { history, frame } = picture;
-  const all = [...(frame.captionEvidence ?? []), ...picture.citations.map(([, evidence]) => evidence)];
-  const sources = [...new Map(all.flatMap(sourcesOf).map((one) => [JSON.stringify(one), one])).values()];
-  const keys = new Set(sources.flatMap((source) => ('key' in source ? source.key : [])));
-  const reasons = history.record.events
-    .flatMap((event) => event.reasons ?? [])
-    .filter(({ reason }) => keys.has(reason.subject));
-  const events = sources.flatMap((source) => history.eventsIn(source)).slice(0, INSTANTS_MAX);
-  const faults = [frame.sinceUs - 1, frame.atUs].map((us) => history.record.faultsAt(us));
-  const isNoise = (key: string) =>
-    /^(?:id|cause|exchange|of|atUs|dueAtUs|sizeInBytes|uid|resourceVersion|generation|observedGeneration)$|Time(?:stamp)?$/.test(
-      key,
-    );
-  return {
-    text: JSON.stringify(
-      [reasons, faults, sources.map((source) => contentsOf(source, picture))],
-      (key, value: unknown) => (isNoise(key) ? undefined : value),
-    ),
-    counts: countsIn(all, picture),
-    meansInUs: sources.map((source) => meanLatencyInUsOf(source, picture)),
-    instantsUs: [
-      frame.atUs,
-      frame.sinceUs,
-      ...events.flatMap((event) =>
-        contextOf(event, picture)
-          .slice(0, 3)
-          .map(({ atUs }) => atUs),
-      ),
-    ],
-  };
-}
-
-function isDuration(text: string, { instantsUs, meansInUs }: Support): boolean {
+/** Between two of the cited instants, from one of them until now, or the mean latency of the cited requests. */
+function isDuration(text: string, evidence: Evidence, picture: Picture): boolean {
   const value = Number(text);
   const precision = 10 ** -(text.split('.')[1]?.length ?? 0);
   // A number of microseconds is rounded to seconds, tenths of a second or milliseconds.
   const stepInUs = [1_000_000, 100_000, 1000].find((step) => value % step === 0) ?? 1;
   const isClose = (us: number) =>
-    UNITS_IN_US.some((unit) => Math.abs(us / unit - value) <= precision) ||
+    UNITS_IN_US.some((unit) => Math.abs(us / unit - value) <= precision / 2) ||
     (value >= 1000 && Math.abs(us - value) <= stepInUs * 0.6);
+  const cited = sourcesOf(evidence).flatMap((source) => instantsOf(source, picture));
+  const instantsUs = [picture.frame.atUs, ...cited.slice(0, INSTANTS_MAX)];
+  const meanInUs = meanLatencyInUsOf(evidence, picture);
   return (
-    meansInUs.some((us) => isClose(us) || Math.abs(us - value) <= us / 50) ||
+    isClose(meanInUs) ||
+    Math.abs(meanInUs - value) <= meanInUs / 50 ||
     instantsUs.some((a) => instantsUs.some((b) => a > b && isClose(a - b)))
   );
 }
 
-function supportsNumber(text: string, support: Support): boolean {
-  const { text: contents, counts } = support;
+function hasNumber(text: string, evidence: Evidence, picture: Picture): boolean {
   const value = Number(text);
+  if (evidence.kind === 'count') return evidence.of.length === value;
+  if (countsIn(evidence).includes(value)) return true;
   // CPUs are stored in thousandths, durations in microseconds, and percentages as shares.
   const stored = [value, value / 100, value * 1000, value * 1_000_000].map((one) =>
     String(Math.round(one * 1000) / 1000),
   );
-  if (
-    counts.has(value) ||
-    stored.some((one) => new RegExp(`(?<![\\w.-])${one.replace('.', '\\.')}(?![\\d.])`).test(contents))
-  )
-    return true;
-  return isDuration(text, support);
+  const contents = textOf(evidence, picture);
+  return (
+    stored.some((one) => new RegExp(`(?<![\\w.-])${one.replace('.', '\\.')}(?![\\d.])`).test(contents)) ||
+    isDuration(text, evidence, picture)
+  );
+}
+
+function hasName(word: string, evidence: Evidence, picture: Picture): boolean {
+  const contents = textOf(evidence, picture);
+  return word.split(/[=/:]|\.(?!\d)/).every((piece) => occursIn(piece, contents));
 }
 
 /** A sentence is translated prose, of which only the words with digits are data. */
@@ -139,30 +119,18 @@ const dataIn = (value: string): readonly string[] =>
     .map((word) => word.replace(/[.:]$/, ''))
     .filter((word, _, words) => /\d/.test(word) || (words.length === 1 && /^[a-z…]/.test(word)));
 
-/** A lesson's author names objects of the run. Its numbers are checked as its answers. */
-function lessonSupportOf({ history }: Picture): (word: string) => boolean {
-  const names = history.allVersions.map(({ key }) => key);
-  return (word) => !/-[a-z\d]{5}$/.test(word) || names.some((name) => occursIn(word, name));
+function problemOf(word: string, evidence: Evidence | undefined, picture: Picture): string | undefined {
+  if (evidence === undefined) return `"${word}" has no evidence`;
+  const has = /^\d+(?:\.\d+)?$/.test(word) ? hasNumber : hasName;
+  return has(word, evidence, picture) ? undefined : `what it cites does not have "${word}"`;
 }
 
-export const checkCaptions: Check = (picture) => {
-  const { captions, captionEvidence } = picture.frame;
-  const variables = captions.flatMap(({ code, params = {} }) =>
+export const checkCaptions: Check = (picture) =>
+  picture.frame.captions.flatMap(({ code, params = {}, sources }) =>
     Object.entries(params).flatMap(([name, value]) =>
-      dataIn(String(value)).map((word) => ({ code, name, word })),
+      dataIn(String(value)).flatMap((word): readonly Problem[] => {
+        const problem = problemOf(word, sources?.[name], picture);
+        return problem === undefined ? [] : [[`${code} {${name}}`, problem]];
+      }),
     ),
   );
-  if (variables.length === 0) return [];
-  const support = captionEvidence && supportOf(picture);
-  const isSupported = support
-    ? (word: string) =>
-        /^\d+(?:\.\d+)?$/.test(word)
-          ? supportsNumber(word, support)
-          : word.split(/[=/:]|\.(?!\d)/).every((piece) => occursIn(piece, support.text))
-    : lessonSupportOf(picture);
-  return variables
-    .filter(({ word }) => !isSupported(word))
-    .map(
-      ({ code, name, word }): Problem => [`${code} {${name}}`, `nothing that the step cites has "${word}"`],
-    );
-};

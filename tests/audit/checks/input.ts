@@ -1,8 +1,8 @@
 /** What the audit reads: held frames as JSON, and the record of the run. It declares the few properties that it needs. */
+import type { CitedText } from '../../../src/protocol/cited-text.ts';
 import type { ActiveFault } from '../../../src/protocol/fault.ts';
 import type { Evidence } from '../../../src/protocol/evidence.ts';
 import type { EventId, PartId } from '../../../src/protocol/ids.ts';
-import type { Text } from '../../../src/protocol/text.ts';
 import type { TraceEvent } from '../../../src/protocol/trace.ts';
 import type { ObjectAt } from '../../../src/protocol/update.ts';
 
@@ -56,9 +56,7 @@ export interface HeldFrame {
   /** The command or the fault whose story it is part of. */
   readonly action?: EventId | undefined;
   /** Each with only the variables that its English sentence shows. */
-  readonly captions: readonly Text[];
-  /** Undefined for a lesson's caption, whose names are those of any object in the run. */
-  readonly captionEvidence: readonly Evidence[] | undefined;
+  readonly captions: readonly CitedText[];
 }
 
 export interface RunRecord {

@@ -1,4 +1,5 @@
 /** What a helm command does in the client before it changes a release. */
+import { citedCaption, factsOf } from '../../../protocol/cited-text.ts';
 import { observed } from '../../../protocol/evidence.ts';
 import { HELM_NOTE } from '../../../protocol/helm.ts';
 import type { EventId } from '../../../protocol/ids.ts';
@@ -14,17 +15,16 @@ const CLIENT_STEP_IN_US = 3;
 
 function clientStep(note: NoteEvent, root: EventId): ReplayStep {
   const operation = note.params['restored'] ? 'rollback' : 'render';
+  const code = `outline.helm-${operation}-manifest`;
   const atUs = note.atUs - CLIENT_STEP_IN_US;
   return {
     kind: 'replay',
     atUs,
     standUs: atUs + 1,
-    what: outlineText(`helm-${operation}-manifest.what`, note.params),
-    why: outlineText(`helm-${operation}-manifest.why`, note.params),
+    ...citedCaption(`${code}.what`, `${code}.why`, factsOf(note.params, observed(note))),
     title: outlineText(operation === 'render' ? 'short.render' : 'short.history'),
     chapter: 'ask',
     event: note.id,
-    evidence: [observed(note)],
     lights: [note.part],
     subject: '',
     ...showForm('release', ''),

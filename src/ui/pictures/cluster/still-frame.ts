@@ -27,7 +27,7 @@ export function stillPoseOf(
   t: Translate,
 ): ClusterPose {
   const topology = topologyOf(roster, []);
-  const none = { code: '' };
+  const none = { code: '', sources: {} };
   const step: StoryStep = {
     kind: 'lesson',
     atUs: sinceUs,

@@ -1,3 +1,4 @@
+import { type Caption, citedCaption, type Variables } from '../../../protocol/cited-text.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { TextCode } from '../../kit/catalog.ts';
 import en from '../../kit/i18n/en/replay-fault.json';
@@ -14,11 +15,5 @@ export type Named<
   Code = TextCode,
 > = Code extends `replay.fault.${infer Name}.${Suffix}` ? Name : never;
 
-export const caption = (
-  what: Named<'what'>,
-  why: Named<'why'>,
-  params: Params = {},
-): { readonly what: Text; readonly why: Text } => ({
-  what: { code: `replay.fault.${what}.what`, params },
-  why: { code: `replay.fault.${why}.why`, params },
-});
+export const caption = (what: Named<'what'>, why: Named<'why'>, variables: Variables = {}): Caption =>
+  citedCaption(`replay.fault.${what}.what`, `replay.fault.${why}.why`, variables);

@@ -1,22 +1,18 @@
 /** What the picture of an exchange is made from, and what it returns. */
-import type { Evidence } from '../../../protocol/evidence.ts';
-import type { Text } from '../../../protocol/text.ts';
+import { observed } from '../../../protocol/evidence.ts';
+import { type Caption, fact, type Fact } from '../../../protocol/cited-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Drawing } from '../../shapes/sketch.ts';
 import type { Command, Exchange } from '../command/command.ts';
 import type { Named } from './texts.ts';
 
 /** One click. */
-export interface Shot {
+export interface Shot extends Caption {
   /** The instant that it shows. */
   readonly atUs: number;
   readonly chapter: Named<'chapter'>;
-  readonly what: Text;
-  readonly why: Text;
   /** The keys of the objects that it is about. */
   readonly subjects?: readonly string[];
-  /** What its caption rests on, beside the exchange and the picture. */
-  readonly evidence?: readonly Evidence[];
   readonly draw: Drawing;
 }
 
@@ -32,3 +28,7 @@ export const answeredAtUs = ({ output, calls, hops }: Exchange, { prompt }: Comm
 /** Such as `kubectl`, `helm` or `curl`. The simulated minikube runs kubectl for its requests. */
 export const clientOf = ({ run: { command, caller }, program }: Exchange): string =>
   caller === 'minikube' ? caller : ((command || program).split(' ')[0] ?? '');
+
+/** The program that has sent an exchange's requests, or else printed its output. */
+export const citedClientOf = (exchange: Exchange, { prompt }: Command): Fact<string> =>
+  fact(clientOf(exchange), observed(prompt, exchange.calls[0]?.request, exchange.output[0]));

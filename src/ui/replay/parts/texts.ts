@@ -1,4 +1,4 @@
-import type { Text } from '../../../protocol/text.ts';
+import { type Caption, citedCaption, type Variables } from '../../../protocol/cited-text.ts';
 import type { TextCode } from '../../kit/catalog.ts';
 import en from '../../kit/i18n/en/replay.json';
 import zhCN from '../../kit/i18n/zh-CN/replay.json';
@@ -29,11 +29,5 @@ export type Named<Suffix extends string, Code = TextCode> = Code extends `replay
   ? Name
   : never;
 
-export const caption = (
-  what: Named<'what'>,
-  why: Named<'why'>,
-  params: Text['params'] = {},
-): { readonly what: Text; readonly why: Text } => ({
-  what: { code: `replay.${what}.what`, params },
-  why: { code: `replay.${why}.why`, params },
-});
+export const caption = (what: Named<'what'>, why: Named<'why'>, variables: Variables = {}): Caption =>
+  citedCaption(`replay.${what}.what`, `replay.${why}.why`, variables);

@@ -1,9 +1,8 @@
 /** A motion is a fact from the trace. Its caption, its trails and what it opens all come from one function of it. */
 import type { Pod } from '../../../kube/types/pod.ts';
-import type { Evidence } from '../../../protocol/evidence.ts';
+import type { Caption } from '../../../protocol/cited-text.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { Reason } from '../../../protocol/reason.ts';
-import type { Text } from '../../../protocol/text.ts';
 import type { Decision } from '../../../protocol/view-state.ts';
 import type { SchedulingChanges } from '../../../protocol/what-if.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -81,10 +80,8 @@ export interface Staging {
   readonly followed?: Followed | undefined;
 }
 
-export interface Shot extends Staging {
+export interface Shot extends Staging, Caption {
   readonly chapter: ChapterName;
-  readonly what: Text;
-  readonly why: Text;
 }
 
 export interface Motion {
@@ -100,8 +97,6 @@ export interface Motion {
   readonly reason?: Reason;
   /** Replay draws it on the nodes instead of the pose. */
   readonly nodeWork?: NodeWork;
-  /** What its caption rests on, beside its writes and its picture. */
-  readonly evidence?: readonly Evidence[];
   /** It has no further details. */
   readonly isFinal?: boolean;
   /** Gets the cluster after the motion. */
