@@ -1,9 +1,15 @@
 /** The clips that take the cluster's place, as the page would play them: in lessons, storylines and the tour. */
 import type { TraceWindow } from '../../src/ui/trace/trace-window.ts';
-import type { Evidence } from '../../src/protocol/evidence.ts';
+import {
+  type Caption,
+  type CitedText,
+  citedText,
+  fact,
+  type Variables,
+} from '../../src/protocol/cited-text.ts';
+import { evidenceAt } from '../../src/ui/trace/evidence-at.ts';
 import type { LessonStep } from '../../src/lessons/format/lesson.ts';
 import { MAP_LAYERS } from '../../src/protocol/step-view.ts';
-import type { Text } from '../../src/protocol/text.ts';
 import { federationLayoutOf } from '../../src/ui/architecture/federation-layout.ts';
 import { federationSourceOf, startSideFederation } from '../../src/ui/architecture/federation-source.ts';
 import { inventoryAt, type World } from '../../src/ui/architecture/model/inventory.ts';
@@ -32,13 +38,11 @@ export interface ClipSource {
   readonly us: number;
   /** It shows no version that was replaced before this. Without it, it looks back as far as it cites. */
   readonly sinceUs?: number | undefined;
-  /** What its caption cites besides its picture. */
-  readonly evidence?: readonly Evidence[];
 }
 
 export interface CaptionedClip {
   readonly source: ClipSource;
-  readonly step: { readonly what: Text; readonly why: Text };
+  readonly step: Caption;
   readonly clip: Clip;
 }
 
@@ -80,7 +84,7 @@ export function lessonClipOf(
 
 /** Each picture follows the one before it. */
 const clipsOf = (
-  pictures: readonly (readonly [what: Text, why: Text, layout: Layout, source: ClipSource])[],
+  pictures: readonly (readonly [what: CitedText, why: CitedText, layout: Layout, source: ClipSource])[],
 ): readonly CaptionedClip[] =>
   pictures.map(([what, why, layout, source], i) => ({
     source,
@@ -88,10 +92,8 @@ const clipsOf = (
     clip: clipBetween(pictures[i - 1]?.[2], layout),
   }));
 
-const textOf = (code: string, params: Text['params'] = {}): Text => ({
-  code: `architecture.${code}`,
-  params,
-});
+const textOf = (code: string, variables: Variables = {}): CitedText =>
+  citedText(`architecture.${code}`, variables);
 
 function layerClips(session: Session, layer: ArchitectureLayer): Clips {
   setArchitecture(session, { layer, tour: null });
@@ -102,7 +104,6 @@ function layerClips(session: Session, layer: ArchitectureLayer): Clips {
   const path = {
     ...(federation ?? now),
     sinceUs: steps[0]?.atUs ?? us,
-    evidence: steps.map(({ evidence }) => evidence),
   };
   const pictureAt = (current: number, t: Translate) =>
     (federation && federationLayoutOf(federation, steps, current, '', t)) ??
@@ -117,8 +118,13 @@ function layerClips(session: Session, layer: ArchitectureLayer): Clips {
   return (t) =>
     clipsOf([
       ...steps.map(
-        ({ id, params }, i) =>
-          [textOf(`step.${id}`, params), textOf(`step.${id}.why`, params), pictureAt(i, t), path] as const,
+        ({ id, variables }, i) =>
+          [
+            textOf(`step.${id}`, variables),
+            textOf(`step.${id}.why`, variables),
+            pictureAt(i, t),
+            path,
+          ] as const,
       ),
       [textOf(`layer.${layer}.what`), textOf(`layer.${layer}.why`), pictureAt(steps.length, t), path],
       ...pointed.map(
@@ -143,8 +149,8 @@ function tourClips(session: Session): Clips {
         const opened =
           step.isOpen && objects && tourLayoutOf(step, { ...world, ...objects, us, t, federation });
         return [
-          { code: step.what },
-          { code: step.why },
+          citedText(step.what),
+          citedText(step.why),
           opened || layoutOf(session, us, { kind: 'tour', built: step.built, added: step.added }, t),
           (opened && step.id === 'karmada' && federation) || {
             trace: world.trace,
@@ -178,7 +184,7 @@ async function stoppedClips(session: Session): Promise<Clips> {
   return (t) =>
     clipsOf(
       stops.map(([kind, us, node]) => [
-        textOf(`stopped.${kind}`, { node }),
+        textOf(`stopped.${kind}`, { node: fact(node, evidenceAt(session.trace, `nodes/${node}`, us)) }),
         textOf(`breaks.${kind}`),
         layoutOf(session, us, { kind: 'overview' }, t),
         { trace: session.trace, us, sinceUs: us },

@@ -2,6 +2,7 @@
 import { createElement as h, type ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { createStore } from 'zustand';
+import { citedCaption } from '../../src/protocol/cited-text.ts';
 import type { Lesson, LessonStep } from '../../src/lessons/format/lesson.ts';
 import type { RosterEntry } from '../../src/protocol/update.ts';
 import type { Frame } from '../../src/ui/diagram/frame.ts';
@@ -131,7 +132,7 @@ export const formPictures = (
 ): readonly StepPicture<CaptionedClip['step']>[] =>
   formCasesOf(seed, t, names).map(({ title, key, draw }) => {
     const { frame, problems } = draw(area);
-    return pictureOf({ step: { what: { code: title }, why: { code: key } }, frame }, area, 1, () => problems);
+    return pictureOf({ step: citedCaption(title, key), frame }, area, 1, () => problems);
   });
 
 const svgOf = (frame: Frame, size: Size, ...overlays: readonly ReactNode[]) =>

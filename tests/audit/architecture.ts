@@ -7,8 +7,8 @@ import { AUDITED, auditFrames, earliestUsOf, heldFrameOf } from './held-frames.t
 
 function heldFrameOfClip({ step, clip, source }: CaptionedClip): HeldFrame {
   const frame = clip.frameOn(AUDITED.area);
-  const { trace, us, sinceUs = earliestUsOf(frame, trace, us), evidence = [] } = source;
-  return heldFrameOf({ frame }, { atUs: us, sinceUs, captionEvidence: evidence }, [step.what, step.why]);
+  const { trace, us, sinceUs = earliestUsOf(frame, trace, us) } = source;
+  return heldFrameOf({ frame }, { atUs: us, sinceUs }, [step.what, step.why]);
 }
 
 /** One report for each trace. */

@@ -1,5 +1,6 @@
 /** Each check passes a true story, and reports a falsified copy of it. */
 import { expect, test } from 'vitest';
+import { citedText, countOf, fact, phrasing } from '../../src/protocol/cited-text.ts';
 import { type Evidence, inferred, observed, stored } from '../../src/protocol/evidence.ts';
 import { openStoryHarness } from '../../src/ui/narration/story/testing/story-harness.ts';
 import { perform } from '../../src/ui/scene/testing/cases.ts';
@@ -26,6 +27,7 @@ function stepOf(story: readonly HeldFrame[], code: string): HeldFrame {
 }
 
 const bind = stepOf(creation, 'stage.bind.what');
+const podOfBind = bind.items.find(({ id }) => id.startsWith('record:pods/'))?.evidence as Evidence;
 const sandbox = stepOf(again, 'scene.run.sandbox');
 
 const withItems = (frame: HeldFrame, change: (item: Item) => Item): HeldFrame => ({
@@ -122,9 +124,23 @@ const FALSEHOODS: readonly (readonly [what: string, check: CheckName, frames: re
   [
     'another name in a caption',
     'captions',
-    [{ ...bind, captions: [{ code: 'a', params: { name: 'checkout' } }] }],
+    [{ ...bind, captions: [citedText('a', { name: fact('checkout', podOfBind) })] }],
   ],
-  ['another number in a caption', 'captions', [{ ...bind, captions: [{ code: 'a', params: { n: 7777 } }] }]],
+  [
+    'another number in a caption',
+    'captions',
+    [{ ...bind, captions: [citedText('a', { n: fact(7777, podOfBind) })] }],
+  ],
+  [
+    'a count in a caption that is one too high',
+    'captions',
+    [{ ...bind, captions: [citedText('a', { n: { ...countOf([podOfBind]), value: 2 } })] }],
+  ],
+  [
+    'a name in a caption without evidence',
+    'captions',
+    [{ ...bind, captions: [citedText('a', { name: phrasing('shop') })] }],
+  ],
   [
     'a request that was sent, as an inference',
     'inferred',

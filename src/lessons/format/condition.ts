@@ -85,7 +85,7 @@ export function hasFields(object: unknown, fields: Fields): boolean {
 }
 
 /** The part that stands for everybody outside the cluster. */
-const CLIENTS = 'clients';
+export const CLIENTS = 'clients';
 
 /** The number of external requests by result. */
 export function answersBefore(

@@ -1,3 +1,4 @@
+import { fact } from '../../protocol/cited-text.ts';
 import type { TraceEvent } from '../../protocol/trace.ts';
 import { isAlreadyHealed, isMutatingAction, isEventOfAction, interpolateAction } from './lesson-action.ts';
 import {
@@ -11,7 +12,7 @@ import {
 import { hasBlanks } from './has-blanks.ts';
 import type { Condition, Lesson, LessonAction, LessonStep } from './lesson.ts';
 import { countBefore, type LessonTrace } from './lesson-trace.ts';
-import { evaluateMeasure } from './measure.ts';
+import { citeObject, evaluateMeasure } from './measure.ts';
 import { fieldAtPath, type LessonVariables, interpolateVariables, shortNameOf } from './pattern.ts';
 import type { LessonMoment } from './lesson-moment.ts';
 
@@ -367,18 +368,23 @@ function momentOf(
   const atUs = search.sinceUs + (search.hasActed && search.sinceUs === search.actedAtUs ? ACTION_IN_US : 0);
   const standUs =
     met.event?.kind === 'hop' && step.waitInUs === 0 ? Math.floor((atUs + met.event.dueAtUs) / 2) : atUs;
-  const object = trace.objectAt(met.about, met.event?.atUs ?? atUs)?.object;
+  const metUs = met.event?.atUs ?? atUs;
+  const object = trace.objectAt(met.about, metUs)?.object;
   const called = Object.entries(step.names).flatMap(([name, what]) => {
-    const value =
+    const { value, evidence } =
       typeof what === 'string'
-        ? String(fieldAtPath(object, what) ?? '')
+        ? fact(String(fieldAtPath(object, what) ?? ''), citeObject(trace, met.about, metUs))
         : evaluateMeasure(trace, moments, atUs, { measure: what, names });
     return [
-      [name, value],
-      [shortNameOf(name), value?.split('-').at(-1)],
+      { name, value, evidence },
+      { name: shortNameOf(name), value: value.slice(value.lastIndexOf('-') + 1), evidence },
     ];
   });
-  const all: LessonVariables = { ...names, ...(Object.fromEntries(called) as Record<string, string>) };
+  const all: LessonVariables = {
+    ...names,
+    ...Object.fromEntries(called.map(({ name, value }) => [name, value])),
+  };
+  const sources = Object.fromEntries(called.map(({ name, evidence }) => [name, evidence]));
   const named = [...step.subjects, ...step.lights].flatMap((light) =>
     keysLike(trace, atUs, interpolateVariables(light, all)),
   );
@@ -394,6 +400,7 @@ function momentOf(
     event: event?.id ?? 0,
     lights: [...new Set(lights)],
     names: all,
+    sources: { ...moments.at(-1)?.sources, ...sources },
     actsTaken: search.actsTaken,
   };
 }

@@ -1,3 +1,4 @@
+import type { CitedText } from '../../protocol/cited-text.ts';
 import type { EventId } from '../../protocol/ids.ts';
 import type { LessonStep } from './lesson.ts';
 import type { LessonVariables } from './pattern.ts';
@@ -12,6 +13,8 @@ export interface LessonMoment {
   readonly lights: readonly string[];
   /** The variables bound so far. */
   readonly names: LessonVariables;
+  /** What each of them was read from. A name that the lesson itself gives has none. */
+  readonly sources: CitedText['sources'];
   /** How many mutating actions it took to get here. */
   readonly actsTaken: number;
   /** Set if the step is shown late because of a learner's command. Answers are measured at the original. */

@@ -1,11 +1,15 @@
 import type { Choice, Measure, MessageCondition } from './lesson.ts';
 import {
+  CLIENTS,
   matchesMessage,
   interpolateMessage,
   interpolateObjects,
   matchingObjectKeys,
   requestsBefore,
 } from './condition.ts';
+import type { KubeObject } from '../../kube/json/value.ts';
+import { countOf, type Fact, fact } from '../../protocol/cited-text.ts';
+import { absent, type Evidence, observed, stateOf, stored } from '../../protocol/evidence.ts';
 import { clusterOf, nameFor, nameIn } from '../../protocol/cluster-id.ts';
 import type { ViewStateDetail } from '../../protocol/view-state.ts';
 import type { HopEvent } from '../../protocol/trace.ts';
@@ -15,31 +19,45 @@ import type { LessonMoment } from './lesson-moment.ts';
 
 const UNIT_IN_US = { minutes: 60_000_000, seconds: 1_000_000 } as const;
 
+/** The version that a key has at an instant. */
+export function citeObject(trace: LessonTrace, key: string, us: number): Evidence {
+  const object = trace.objectAt(key, us)?.object as KubeObject | undefined;
+  return object === undefined ? absent(key, us) : stored(key, object);
+}
+
+const asText = ({ value, evidence }: Fact): Fact<string> => fact(String(value), evidence);
+
 /** What the run says to a question at an instant: a node's name, a number, a part; empty while there is no answer. */
 export function evaluateMeasure(
   trace: LessonTrace,
   moments: readonly LessonMoment[],
   us: number,
   { measure, names }: { readonly measure: Measure; readonly names: LessonVariables },
-): string {
+): Fact<string> {
   switch (measure.kind) {
-    case 'field':
-      return String(
-        fieldAtPath(trace.objectAt(interpolateVariables(measure.of, names), us)?.object, measure.path) ?? '',
-      );
-    case 'count':
-      return String(matchingObjectKeys(trace, us, interpolateObjects(measure, names)).length);
+    case 'field': {
+      const key = interpolateVariables(measure.of, names);
+      const value = fieldAtPath(trace.objectAt(key, us)?.object, measure.path) ?? '';
+      return fact(String(value), citeObject(trace, key, us));
+    }
+    case 'count': {
+      const keys = matchingObjectKeys(trace, us, interpolateObjects(measure, names));
+      return asText(countOf(keys.map((key) => citeObject(trace, key, us))));
+    }
     case 'running':
-      return String(containersOf(trace, us, interpolateVariables(measure.pods, names)));
+      return asText(countOf(containersOf(trace, us, interpolateVariables(measure.pods, names))));
     case 'minutes':
     case 'seconds': {
       const since = moments.find(({ step }) => step.text === measure.since);
-      return since === undefined ? '' : String(Math.round((us - since.atUs) / UNIT_IN_US[measure.kind]));
+      const value = since === undefined ? '' : Math.round((us - since.atUs) / UNIT_IN_US[measure.kind]);
+      return fact(String(value), observed(since?.event ?? 0));
     }
     case 'requests':
-      return String(requestsBefore(trace, us, measure.answer));
-    case 'leader':
-      return leaderOf(trace, us, measure);
+      return fact(String(requestsBefore(trace, us, measure.answer)), stateOf(CLIENTS, us - 1));
+    case 'leader': {
+      const id = leaderOf(trace, us, measure);
+      return fact(id, stateOf(id, us));
+    }
     case 'sender':
     case 'messages':
     case 'receivers':
@@ -51,21 +69,19 @@ export function evaluateMeasure(
 }
 
 /** Counted on the machines, from what each container runtime says of itself. */
-function containersOf(trace: LessonTrace, us: number, pods: string): number {
-  let count = 0;
+function containersOf(trace: LessonTrace, us: number, pods: string): readonly Evidence[] {
   const cluster = clusterOf(pods);
   const nodes = nameIn(cluster, 'nodes/');
   const wanted = nameFor(cluster, pods);
-  for (const { key } of trace.objectsAt(us, nodes)) {
-    for (const runtime of ['containerd', 'dockerd', 'cri-o']) {
-      const detail = trace.viewStateAt(nameIn(cluster, `${runtime}/${key.slice(nodes.length)}`), us)?.detail;
-      if (detail?.kind !== 'runtime') continue;
-      count += detail.containers.filter(
-        ({ pod, state }) => state === 'Running' && matchesWildcard(pod, wanted),
-      ).length;
-    }
-  }
-  return count;
+  return trace.objectsAt(us, nodes).flatMap(({ key }) =>
+    ['containerd', 'dockerd', 'cri-o'].flatMap((runtime) => {
+      const part = nameIn(cluster, `${runtime}/${key.slice(nodes.length)}`);
+      const detail = trace.viewStateAt(part, us)?.detail;
+      return (detail?.kind === 'runtime' ? detail.containers : [])
+        .filter(({ pod, state }) => state === 'Running' && matchesWildcard(pod, wanted))
+        .map(() => stateOf(part, us));
+    }),
+  );
 }
 
 /** As many machines as a control plane may have. */
@@ -120,10 +136,11 @@ function messagesLike(
   return found;
 }
 
-function measureHops(kind: 'sender' | 'messages' | 'receivers', hops: readonly HopEvent[]): string {
-  if (kind === 'messages') return String(hops.length);
-  if (kind === 'receivers') return String(new Set(hops.map(({ to }) => to)).size);
-  return hops[0] === undefined ? '' : kindOfPart(hops[0].from);
+function measureHops(kind: 'sender' | 'messages' | 'receivers', hops: readonly HopEvent[]): Fact<string> {
+  const [first] = hops;
+  if (kind === 'sender') return fact(first ? kindOfPart(first.from) : '', observed(first ?? 0));
+  const counted = kind === 'messages' ? hops : [...new Map(hops.map((hop) => [hop.to, hop])).values()];
+  return asText(countOf(counted.map((hop) => observed(hop))));
 }
 
 /** `kube-scheduler/cp-1` → `kube-scheduler`, `etcd-2` → `etcd`. */
@@ -151,7 +168,7 @@ export function verdictOf(
   const at = moments.findIndex(({ step }) => step === question.step);
   const later = moments.slice(at + (kind === 'check' && ask.at === '' ? 0 : 1));
   for (const moment of ask.at === '' ? later : later.filter(({ step }) => step.text === ask.at)) {
-    const answer = evaluateMeasure(trace, moments.map(originalOf), originalOf(moment).standUs, {
+    const { value: answer } = evaluateMeasure(trace, moments.map(originalOf), originalOf(moment).standUs, {
       measure: ask.answer,
       names: moment.names,
     });

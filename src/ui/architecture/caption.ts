@@ -1,6 +1,7 @@
 /** The caption below the map: the tour's step, a stop of the path, a fault's effect, or what the layer shows. */
 import { useCallback } from 'react';
 import { useStore } from 'zustand';
+import { citedText } from '../../protocol/cited-text.ts';
 import type { Text } from '../../protocol/text.ts';
 import { type Translate, useText } from '../kit/i18n.ts';
 import { isArchitectureAlone, layerOf, stopOf, tourOf } from '../session/canvas.ts';
@@ -95,7 +96,7 @@ export function stopCaptionOf(
   const last = steps.at(-1);
   const step = steps[index] ?? (last?.isFailure ? last : undefined);
   if (step === undefined) return captionOf(`layer.${layer}`, t);
-  const textOf = (suffix: string) => ({ code: `architecture.step.${step.id}${suffix}`, params: step.params });
+  const textOf = (suffix: string) => citedText(`architecture.step.${step.id}${suffix}`, step.variables);
   return markedCaptionOf(`${layer} ${index}`, textOf(''), textOf('.why'), t);
 }
 

@@ -1,4 +1,5 @@
 /** Reads the Federation layer's picture at one stop of its path. */
+import { valuesOf } from '../../protocol/cited-text.ts';
 import type { HopEvent } from '../../protocol/trace.ts';
 import type { ObjectSummary } from '../pictures/federation/object-summaries.ts';
 import { assignmentOf, karmadaMessagesOf, memberMessagesOf } from './federation-messages.ts';
@@ -67,7 +68,7 @@ export function federationPoseOf(
   const reached = FEDERATION_STAGES.filter((stage) =>
     steps.slice(0, index + 1).some(({ id }) => id === stage),
   );
-  const name = String(steps[0]?.params['name']);
+  const name = String(valuesOf(steps[0]?.variables ?? {})['name']);
   const template = inputs.find((one) => one.isTemplate && one.name === name);
   const policy = inputs.find(({ placement }) => placement !== undefined);
   const placement = placements.find((one) => one.name === name);

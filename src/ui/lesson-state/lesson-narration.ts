@@ -42,14 +42,14 @@ export function openTaskOf(lesson: Lesson, { manifest, checks = [] }: LessonStep
 }
 
 function storyStepOf(lesson: Lesson, moment: LessonMoment, direction: Direction): LessonStoryStep {
-  const { step, names, atUs, standUs, event, lights } = moment;
+  const { step, names, sources, atUs, standUs, event, lights } = moment;
   const code = lessonTextCode(lesson, step.text);
   return {
     kind: 'lesson',
     atUs,
     standUs,
-    what: { code, params: names },
-    why: { code: `${code}.why`, params: names },
+    what: { code, params: names, sources },
+    why: { code: `${code}.why`, params: names, sources },
     event,
     lights,
     chapter: step.chapter,

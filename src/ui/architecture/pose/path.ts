@@ -2,6 +2,7 @@
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { citedText, valuesOf } from '../../../protocol/cited-text.ts';
 import { evidenceAt } from '../../trace/evidence-at.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { type Evidence, observed, stored } from '../../../protocol/evidence.ts';
@@ -117,11 +118,11 @@ function lightResponse({ lines, responses }: Lit, colour: string | undefined, is
 /** Adds one step to what is lit. Only the latest step has a motion. */
 function lightStep(reading: Reading, lit: Lit, step: Step, own: Stop, isLatest: boolean): void {
   const { stops, lines, responses } = lit;
-  const { id, params, stops: walk, at = walk.at(-1) ?? '', others = [] } = step;
+  const { id, variables, stops: walk, at = walk.at(-1) ?? '', others = [] } = step;
   const arrivalOf = (leg: number) => (step.isResponse ? TRAVEL[1] : timeOf(leg, walk.length - 1));
   const actionOf = (suffix: string | undefined) => {
     const code = `architecture.step.${id}.${suffix}`;
-    return reading.t.has(code) ? reading.t.say({ code, params }) : undefined;
+    return reading.t.has(code) ? reading.t.say(citedText(code, variables)) : undefined;
   };
   const visit = (card: string, leg: number, stop: Stop = {}) => {
     const spot = spotOf(reading, card);
@@ -178,7 +179,7 @@ function withPassing(reading: Reading, step: Step | undefined, { stops }: Lit, o
 
 /** A step that calls many cards has lines only to some. */
 function remarkOf({ t }: Reading, played: readonly Step[], lines: readonly LitLine[]): string | undefined {
-  const of = played.find(({ others }) => others)?.params['n'];
+  const of = valuesOf(played.find(({ others }) => others)?.variables ?? {})['n'];
   const n = lines.filter(({ id }) => id.startsWith('scrape')).length;
   return typeof of === 'number' && of > n ? t('architecture.linesShown', { n, of }) : undefined;
 }

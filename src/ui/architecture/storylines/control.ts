@@ -2,8 +2,10 @@
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { appOf, isSystemObject } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { evidenceAt } from '../../trace/evidence-at.ts';
+import { fact } from '../../../protocol/cited-text.ts';
 import { etcdCallOf, triggerOf } from '../../cluster-model/objects/write-messages.ts';
-import { observedAll } from '../../../protocol/evidence.ts';
+import { observedAll, stored } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { subresourceOfLabel } from '../../trace/hop-path.ts';
 import { countUpTo } from '../../trace/sorted-index.ts';
@@ -85,7 +87,11 @@ export const podStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   const started = about(pod.key, assigned, ({ verb }) => verb === 'StartContainer');
   const { kind } = owner.object;
   const node = nodeNameAt(trace, pod.key, nowUs) ?? lastSegmentOf(assigned?.to ?? '');
-  const params = { kind, name: lastSegmentOf(owner.key), app: appOf(pod.object).name, node };
+  const variables = {
+    kind: fact(kind, stored(owner.key, owner.object)),
+    name: fact(lastSegmentOf(owner.key), stored(owner.key, owner.object)),
+    node: fact(node, observedAll([assigned]) ?? evidenceAt(trace, pod.key, nowUs)),
+  };
   const confirmed = (request: HopEvent | undefined) => ({
     heldUs: request && trace.answerOf(request.id)?.atUs,
   });
@@ -94,7 +100,7 @@ export const podStoryline: StorylineReader = (trace, beginUs, nowUs) => {
     .objectsAt(nowUs, 'pods/')
     .filter(({ key, object }) => key !== pod.key && appOf(object as KubeObject).id === appOf(pod.object).id)
     .flatMap(({ key }) => ((trace.objectHistory(key)[0]?.atUs ?? 0) >= (command ?? pod).atUs ? key : []));
-  const [owned, own] = [owner, pod].map(({ key }) => ({ params, omitted, record: key }));
+  const [owned, own] = [owner, pod].map(({ key }) => ({ variables, omitted, record: key }));
   // A controller and the scheduler each watch the API, and then write to it.
   const turn = (event: HopEvent | undefined, write: HopEvent | undefined) => ({
     ...own,

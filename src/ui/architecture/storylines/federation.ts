@@ -1,6 +1,8 @@
 /** Karmada divides a Deployment among its members. It reads the trace of all clusters. */
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { appOf } from '../../../kube/relations/app.ts';
+import { evidenceAt } from '../../trace/evidence-at.ts';
+import { countOf, fact } from '../../../protocol/cited-text.ts';
 import { clusterOf, localName } from '../../../protocol/cluster-id.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { isWrite, lastHop, lastSegmentOf, nextHop } from '../../trace/hop-search.ts';
@@ -42,9 +44,15 @@ export const federationStoryline =
       );
       return write === undefined ? [] : [{ member, write, n: replicasOf(trace, write.subject, nowUs) }];
     });
-    const n = replicasOf(trace, command.subject, nowUs);
+    const template = evidenceAt(trace, command.subject, nowUs);
+    const copies = shares.map(({ write }) => evidenceAt(trace, write.subject, nowUs));
     const split = shares.map((share) => share.n).join(' + ');
-    const params = { name, n, split, members: shares.length };
+    const variables = {
+      name: fact(name, template),
+      n: fact(replicasOf(trace, command.subject, nowUs), template),
+      split: fact(split, { kind: 'all', of: copies }),
+      members: countOf(copies),
+    };
     const storedUs = (subject: string) =>
       trace.objectHistory(subject).find(({ atUs }) => atUs >= command.atUs)?.atUs ?? nowUs;
     const [first] = shares.map(({ write }) => write).sort((a, b) => a.atUs - b.atUs);
@@ -64,10 +72,10 @@ export const federationStoryline =
       ({ verb, to, subject }) =>
         verb === 'ADDED' && to.includes(':kubelet/') && isPodOf(trace, subject, name),
     );
-    const own = { params, stops: ['karmada'] };
+    const own = { variables, stops: ['karmada'] };
     return [
       ...stepOf(command, 'join', {
-        params,
+        variables,
         stops: ['karmada', 'kube-apiserver'],
         at: 'karmada',
         isIntroduction: true,

@@ -12,7 +12,7 @@ import { cardOfPart, lastHop, lastSegmentOf } from '../../trace/hop-search.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { colourOfName } from '../../widgets/objects/app-colour.ts';
 import { frontPodAt } from '../model/recent-calls.ts';
-import { appNameOf } from './requests.ts';
+import { appNameOf, citedAppOf } from './requests.ts';
 import { type StorylineReader, stepOf } from './step.ts';
 
 /** The kubelet links each log as `POD_NAMESPACE_CONTAINER-ID.log`. */
@@ -54,7 +54,7 @@ export const logStoryline: StorylineReader = (trace, beginUs, nowUs) => {
     added: readonly Field[],
   ) => ({
     evidence,
-    params: { app },
+    variables: { app: citedAppOf(trace, pod, read.atUs) },
     form: showForm('log', pod, {
       flags: [`reached:${title === 'stdout' ? 'file' : title}`],
       following: String(line.id),

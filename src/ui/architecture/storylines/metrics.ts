@@ -1,4 +1,5 @@
 /** The storyline of Prometheus: a scrape, its samples, and an alert if there is one. */
+import { fact } from '../../../protocol/cited-text.ts';
 import { watchEventOf } from '../../cluster-model/objects/write-messages.ts';
 import { allOf, observed, observedAll, stateOf } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
@@ -9,7 +10,7 @@ import { viewStateDetailOf } from '../../cluster-model/components/view-state-det
 import { countUpTo } from '../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { frontPodAt } from '../model/recent-calls.ts';
-import { appNameOf } from './requests.ts';
+import { citedAppOf } from './requests.ts';
 import { cardOfPart, deliveryTo, responseTo, lastHop, SECOND_IN_US } from '../../trace/hop-search.ts';
 import { type Step, type StorylineReader, stepOf } from './step.ts';
 
@@ -55,7 +56,8 @@ function alertStepOf(trace: TraceWindow, last: HopEvent, prometheus: string, us:
     ({ from, verb }) => from === prometheus && verb === 'POST',
   );
   const alert = firing > 0 ? deliveryTo(trace, sent, us) : undefined;
-  if (alert !== undefined) return stepOf(alert, 'alert', { params: { n: firing }, isLast: true });
+  if (alert !== undefined)
+    return stepOf(alert, 'alert', { variables: { n: fact(firing, stateOf(prometheus, us)) }, isLast: true });
   const state = firing > 0 ? 'firing' : 'pending';
   return active > 0 ? stepOf(last, state, { stops: [cardOfPart(prometheus)], isLast: true }) : [];
 }
@@ -140,8 +142,11 @@ export const scrapeStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   if (sent === undefined || scrape === undefined) return [];
   const [prometheus = '', target = ''] = [scrape.from, scrape.to].map(cardOfPart);
   const detail = viewStateDetailOf(trace.viewStateAt(sent.from, nowUs), 'prometheus');
-  const app = target.startsWith('pods/') ? appNameOf(trace, target, scrape.atUs) : target;
-  const own = { params: { app, n: detail?.targetCount ?? 0 }, form: showForm('alert', target) };
+  const { value: app, evidence: source } = target.startsWith('pods/')
+    ? citedAppOf(trace, target, scrape.atUs)
+    : fact(target, observed(scrape));
+  const n = fact(detail?.targetCount ?? 0, stateOf(sent.from, nowUs));
+  const own = { variables: { app: fact(app, source), n }, form: showForm('alert', target) };
   const response = responseTo(trace, sent, nowUs);
   const corner = seriesOf(trace, sent.from, target, app, nowUs);
   const scraped = scrapedCardsOf(trace, sent.from, nowUs);
@@ -154,7 +159,7 @@ export const scrapeStoryline: StorylineReader = (trace, beginUs, nowUs) => {
       stops: ['kube-apiserver', prometheus],
       evidence: observedAll([discovery]) ?? stateOf(sent.from, nowUs),
       legs: [observedAll([discovery])],
-      corner: targetsOf(trace, sent.from, own.params.n, nowUs),
+      corner: targetsOf(trace, sent.from, n.value, nowUs),
     }),
     ...stepOf(scrape, 'scrape', {
       ...own,

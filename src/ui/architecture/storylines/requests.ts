@@ -3,6 +3,9 @@ import type { KubeObject } from '../../../kube/json/value.ts';
 import { isReady } from '../../../kube/api/ready-condition.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { evidenceAt } from '../../trace/evidence-at.ts';
+import { observed, stateOf } from '../../../protocol/evidence.ts';
+import { type Fact, fact } from '../../../protocol/cited-text.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { isAnswer, isStream } from '../../narration/hop-labels.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -22,6 +25,9 @@ export function appNameOf(trace: TraceWindow, key: string, us: number): string {
   const pod = trace.objectAt(key, us)?.object as KubeObject | undefined;
   return pod === undefined ? lastSegmentOf(key) : appOf(pod).name;
 }
+
+export const citedAppOf = (trace: TraceWindow, key: string, us: number): Fact<string> =>
+  fact(appNameOf(trace, key, us), evidenceAt(trace, key, us));
 
 const requestLineOf = ({ verb, label }: HopEvent): string => `${verb} ${label.split(/[ ?]/)[0]}`;
 
@@ -63,7 +69,7 @@ function serviceStepsOf(
   trace: TraceWindow,
   hop: HopEvent,
   kernel: string,
-  params: Step['params'],
+  variables: Step['variables'],
 ): readonly Step[] {
   const [from = '', to = ''] = [hop.from, hop.to].map(cardOfPart);
   const address = podAt(trace, to, hop.atUs)?.status?.podIP;
@@ -71,13 +77,13 @@ function serviceStepsOf(
   const marks = readyReplicasOf(trace, to, hop.atUs);
   return [
     ...stepOf(hop, from === CLIENTS ? 'enter' : 'callService', {
-      params,
+      variables,
       pinned,
       stops: [from, kernel],
       facts: { podIp: address },
     }),
     ...stepOf(hop, 'deliver', {
-      params,
+      variables,
       marks,
       stops: [kernel, to],
     }),
@@ -96,17 +102,17 @@ function ruleOf(trace: TraceWindow, { from, atUs }: HopEvent, address: string): 
 
 function callStepsOf(trace: TraceWindow, hop: HopEvent, entrance: string): readonly Step[] {
   const [from = '', to = ''] = [hop.from, hop.to].map(cardOfPart);
-  const params = {
-    from: appNameOf(trace, from, hop.atUs),
-    app: appNameOf(trace, to, hop.atUs),
-    node: lastSegmentOf(entrance),
-    request: requestLineOf(hop),
+  const variables = {
+    from: citedAppOf(trace, from, hop.atUs),
+    app: citedAppOf(trace, to, hop.atUs),
+    node: fact(lastSegmentOf(entrance), stateOf(entrance, hop.atUs)),
+    request: fact(requestLineOf(hop), observed(hop)),
   };
   if (hop.verb === 'A?') {
     const [name = ''] = hop.label.split('.');
     const address = servicesAt(trace, hop.atUs).find((service) => service.name === name)?.clusterIP;
     return stepOf(hop, 'lookup', {
-      params: { ...params, name },
+      variables: { ...variables, name: fact(name, observed(hop)) },
       facts: { name, serviceIp: address },
     });
   }
@@ -114,21 +120,25 @@ function callStepsOf(trace: TraceWindow, hop: HopEvent, entrance: string): reado
   if (hop.from === CLIENTS)
     return isIngress(hop.to)
       ? stepOf(hop, 'ingress', {
-          params,
-          facts: { host: clientsAt(trace, hop.atUs)?.host, request: params.request },
+          variables,
+          facts: { host: clientsAt(trace, hop.atUs)?.host, request: variables.request.value },
         })
-      : serviceStepsOf(trace, hop, entrance, params);
+      : serviceStepsOf(trace, hop, entrance, variables);
   // The Ingress controller connects to a Pod's own address.
   if (isIngress(hop.from))
     return stepOf(hop, 'route', {
-      params,
+      variables,
       pinned: [to],
       facts: { rule: ruleOf(trace, hop, podAt(trace, to, hop.atUs)?.status?.podIP ?? '') },
     });
   const via = serviceOf(trace, hop);
+  const kernel = `kernel/${hop.from.split('/')[1]}`;
   return via
-    ? serviceStepsOf(trace, hop, `kernel/${hop.from.split('/')[1]}`, { ...params, ...via })
-    : stepOf(hop, 'call', { params, pinned: [from, to] });
+    ? serviceStepsOf(trace, hop, kernel, {
+        ...variables,
+        service: fact(via.service, stateOf(kernel, hop.dueAtUs)),
+      })
+    : stepOf(hop, 'call', { variables, pinned: [from, to] });
 }
 
 /** The hop that hands the response to the sender of a request. */
@@ -151,7 +161,7 @@ function endingOf(trace: TraceWindow, first: HopEvent, nowUs: number): readonly 
   const isFailure = !/^[23]\d\d$/.test(code);
   return stepOf(response, isFailure ? 'error' : 'respond', {
     ...ending,
-    params: { code },
+    variables: { code: fact(code, observed(response)) },
     isFailure,
     isResponse: true,
   });
@@ -170,7 +180,7 @@ function requestStepsOf(trace: TraceWindow, first: HopEvent, nowUs: number): rea
     .flatMap((hop) => callStepsOf(trace, hop, first.to))
     .map((step) => ({ ...step, response: deliveredResponseOf(trace, step.hop, nowUs) }));
   const unanswered = stepOf(first, 'arrive', {
-    params: { node: lastSegmentOf(first.to) },
+    variables: { node: fact(lastSegmentOf(first.to), observed(first)) },
     pinned: [first.to],
   });
   return [...(steps.length > 0 ? steps : unanswered), ...endingOf(trace, first, nowUs)];
@@ -204,14 +214,17 @@ export const dashboardStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   const arrival = hops.find(({ from }) => from === 'browser');
   const request = hops.find(({ to }) => to.startsWith('kube-apiserver'));
   const response = request && trace.answerOf(request.exchange);
-  const params = { request: request === undefined ? '' : requestLineOf(request), code: response?.verb ?? '' };
+  const variables = {
+    ...(request && { request: fact(requestLineOf(request), observed(request)) }),
+    ...(response && { code: fact(response.verb, observed(response)) }),
+  };
   return [
     ...stepOf(arrival, 'click'),
-    ...stepOf(request, 'proxy', { params }),
+    ...stepOf(request, 'proxy', { variables }),
     ...stepOf(response, 'answer', {
-      params,
+      variables,
       stops: [response?.from ?? ''],
-      isFailure: !params.code.startsWith('2'),
+      isFailure: !response?.verb.startsWith('2'),
       isLast: true,
     }),
   ];

@@ -1,6 +1,6 @@
 /** The steps of a storyline: the stops of a layer's path. */
+import type { Variables } from '../../../protocol/cited-text.ts';
 import { type Cited, type Evidence, observed } from '../../../protocol/evidence.ts';
-import type { Text } from '../../../protocol/text.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Direction } from '../../narration/direction.ts';
 import type { Corner } from '../../pictures/map/map-pose.ts';
@@ -17,7 +17,7 @@ export interface Step extends Cited {
   readonly response?: HopEvent | undefined;
   /** Its texts are `architecture.step.<id>`. */
   readonly id: string;
-  readonly params: NonNullable<Text['params']>;
+  readonly variables: Variables;
   /** The cards that it passes. A single one means work inside that card. */
   readonly stops: readonly string[];
   /** The card that gets its number, if that is not the last one. */
@@ -62,5 +62,5 @@ export type StorylineReader = (trace: TraceWindow, beginUs: number, nowUs: numbe
 export function stepOf(hop: HopEvent | undefined, id: string, more: Partial<Step> = {}): readonly Step[] {
   if (hop === undefined) return [];
   const stops = [hop.from, hop.to].map(cardOfPart);
-  return [{ id, hop, stops, evidence: observed(hop), params: {}, atUs: hop.atUs, ...more }];
+  return [{ id, hop, stops, evidence: observed(hop), variables: {}, atUs: hop.atUs, ...more }];
 }
