@@ -82,11 +82,20 @@ function momentOf({ step, frame }: StepPicture, first: StoryStep, trace: TraceWi
   return { atUs: shown.standUs, sinceUs: earliestUsOf(frame, trace, shown.atUs) };
 }
 
-/** A narrated step speaks of one event. */
-const captionsOf = (step: StoryStep): readonly CitedText[] =>
-  step.kind === 'narrated' || step.kind === 'reconcile'
-    ? [step.what, step.why].map(({ code, params }) => citedText(code, factsOf(params, observed(step.event))))
-    : [step.what, step.why];
+/** A name that a lesson itself gives is part of its author's text. */
+const withoutGivenNames = (text: CitedText): CitedText => ({
+  ...text,
+  params: Object.fromEntries(Object.entries(text.params ?? {}).filter(([name]) => name in text.sources)),
+});
+
+function captionsOf(step: StoryStep): readonly CitedText[] {
+  if (step.kind === 'lesson') return [step.what, step.why].map(withoutGivenNames);
+  if (step.kind === 'replay' || step.kind === 'motion') return [step.what, step.why];
+  // The narrator speaks of one event.
+  return [step.what, step.why].map(({ code, params }) =>
+    citedText(code, factsOf(params, observed(step.event))),
+  );
+}
 
 export const heldFramesOf = (trace: TraceWindow, pictures: readonly StepPicture[]): readonly HeldFrame[] =>
   pictures.map((picture) =>
