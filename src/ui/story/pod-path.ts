@@ -1,12 +1,13 @@
 /** Chooses the motions of one Pod, from its creation to its deletion, with nothing grouped. */
 
 import type { Pod } from '../../kube/types/pod.ts';
+import { fact, type Fact } from '../../protocol/cited-text.ts';
 import type { PartId } from '../../protocol/ids.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { withFaults } from './motions/blocked.ts';
 import {
   arrivalMotions,
-  clientNameOf,
+  clientOf,
   creationMotions,
   podWrite,
   statusMotions,
@@ -20,6 +21,7 @@ import { plain } from './poses/fields.ts';
 import { podStateOf } from './poses/nodes.ts';
 import { isFailing } from '../cluster-model/objects/effect.ts';
 import { type PodLife, podLivesOf } from './writes/pod-lives.ts';
+import { versionAfter } from './writes/write-facts.ts';
 
 /** The playhead stops only at whole microseconds, so a motion needs a few to be scrubbed. */
 const SPAN_MIN_IN_US = 10;
@@ -66,19 +68,18 @@ function deletion(life: PodLife): readonly PodMotion[] {
   const mark = life.writes.find(
     ({ effect, request }) => effect === 'mark' && request.id !== removal?.request.id,
   );
-  const client = clientNameOf(removal?.request.from ?? '');
-  const wording: Wording =
-    client === 'kubelet'
+  const wordingOf = (client: Fact): Wording =>
+    client.value === 'kubelet'
       ? worded('delete.confirm')
       : ['delete.remove', mark ? 'delete.remove.later' : 'delete.remove.why', { client }];
-  const remove = removal ? [podWrite('remove', life, removal, wording)] : [];
+  const remove = removal ? [podWrite('remove', life, removal, wordingOf(clientOf(removal.request)))] : [];
   if (mark === undefined) return remove;
 
   const hops = life.hops.filter(({ atUs }) => atUs > mark.request.atUs);
   const stop = hops.find(({ verb }) => verb === 'StopContainer');
   const params = {
-    client: clientNameOf(mark.request.from),
-    seconds: mark.object.metadata.deletionGracePeriodSeconds ?? 0,
+    client: clientOf(mark.request),
+    seconds: fact(mark.object.metadata.deletionGracePeriodSeconds ?? 0, versionAfter(mark)),
   };
   return [
     podWrite('delete', life, mark, worded('delete.request', params), (t) =>
@@ -96,10 +97,10 @@ const spanAfter = ({ atUs, event }: MotionSpan, delayInUs = 0): MotionSpan => ({
   event,
 });
 
-const stallAfter = ({ pod }: PodLife, last: PodMotion): PodMotion =>
-  podMotion('stall', pod, spanAfter(last, STALLED_AFTER_IN_US), worded('wait.stall'), (_, t) => ({
+const stallAfter = (life: PodLife, last: PodMotion): PodMotion =>
+  podMotion('stall', life, spanAfter(last, STALLED_AFTER_IN_US), worded('wait.stall'), (_, t) => ({
     followed: {
-      notes: { [pod.spec.nodeName ? 'kubelet' : 'etcd']: { text: t('stage.waiting'), tone: 'warning' } },
+      notes: { [life.pod.spec.nodeName ? 'kubelet' : 'etcd']: { text: t('stage.waiting'), tone: 'warning' } },
     },
   }));
 
@@ -107,8 +108,7 @@ const stallAfter = ({ pod }: PodLife, last: PodMotion): PodMotion =>
 function closing(life: PodLife, path: readonly PodMotion[]): readonly PodMotion[] {
   const last = path.at(-1) as PodMotion;
   const attempt = path.findLast((motion) => motion.attempt)?.attempt;
-  const whatIfAfter = (span: MotionSpan) =>
-    attempt ? [whatIfMotion(life.pod, spanAfter(span), attempt)] : [];
+  const whatIfAfter = (span: MotionSpan) => (attempt ? [whatIfMotion(life, spanAfter(span), attempt)] : []);
   if (last.kind === 'unschedulable') return whatIfAfter(last);
   const state = last.kind === 'status' ? podStateOf(last.writes[0]?.object as Pod) : undefined;
   if (state === 'failing') return [];

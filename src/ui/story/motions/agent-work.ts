@@ -1,6 +1,7 @@
 /** Adds to a Pod's write what led to it: its sender's work, or why its record goes at once. */
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { citedText } from '../../../protocol/cited-text.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -65,7 +66,7 @@ function withPromptness(writes: readonly Write[], shot: Shot, cluster: Snapshot,
   const isUntold = cause === 'graceless' && trails.every(({ place }) => place !== 'nodes');
   return {
     ...shot,
-    ...(isAll && { why: { code: `stage.prompt.${cause}.why` } }),
+    ...(isAll && { why: citedText(`stage.prompt.${cause}.why`) }),
     fields: new Map([...fields, ...stamps]),
     trails: [
       ...trails,

@@ -1,6 +1,7 @@
 /** Marks the faults that make a Pod wait between two motions, and their ends. */
 
 import type { Pod } from '../../../kube/types/pod.ts';
+import { fact } from '../../../protocol/cited-text.ts';
 import { stateOf } from '../../../protocol/evidence.ts';
 import { PACKING_SCHEDULER } from '../../../protocol/scheduler-names.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
@@ -34,17 +35,19 @@ function dependenciesAfter({ kind, writes: [write] }: PodMotion): readonly Depen
 
 function blockerMotion(
   kind: 'fault' | 'heal',
-  pod: Pod,
+  life: PodLife,
   us: number,
   after: PodMotion,
   { fault: { fault }, component, part }: Blocker,
 ): PodMotion {
-  const params = { part: fault.kind === 'power-off' ? fault.machine : clientNameOf(part) };
+  const params = {
+    part: fact(fault.kind === 'power-off' ? fault.machine : clientNameOf(part), stateOf(part, us)),
+  };
   const wording: Wording =
     kind === 'heal' ? worded('wait.over', params) : [`wait.${fault.kind}`, `wait.${component}`, params];
-  const motion = podMotion(
+  return podMotion(
     kind,
-    pod,
+    life,
     { fromUs: us + 1, atUs: us + SPAN_IN_US, event: after.event },
     wording,
     (_, t) => {
@@ -64,16 +67,13 @@ function blockerMotion(
       };
     },
   );
-  return { ...motion, evidence: [stateOf(part, us)] };
 }
 
 const usesBuiltInScheduler = ({ spec }: Pod): boolean =>
   [undefined, 'default-scheduler', PACKING_SCHEDULER].includes(spec.schedulerName);
 
-export function withFaults(
-  { trace, pod, untilUs }: PodLife,
-  motions: readonly PodMotion[],
-): readonly PodMotion[] {
+export function withFaults(life: PodLife, motions: readonly PodMotion[]): readonly PodMotion[] {
+  const { trace, pod, untilUs } = life;
   const all: PodMotion[] = [];
   const isBlocked = () => all.at(-1)?.kind === 'fault';
   let shown: Blocker | undefined;
@@ -87,7 +87,7 @@ export function withFaults(
       .filter((us) => us > motion.atUs && us <= endUs);
     for (const us of [motion.atUs, ...changes]) {
       if (shown !== undefined && !trace.faultsAt(us).some(({ id }) => id === shown?.fault.id)) {
-        all.push(blockerMotion('heal', pod, us, motion, shown));
+        all.push(blockerMotion('heal', life, us, motion, shown));
         shown = undefined;
       }
       const blocker = blockerAt(
@@ -97,7 +97,7 @@ export function withFaults(
         pod.spec.nodeName ?? '',
       );
       if (blocker === undefined || endUs - us < WAIT_MIN_IN_US || isBlocked()) continue;
-      all.push(blockerMotion('fault', pod, us, motion, blocker));
+      all.push(blockerMotion('fault', life, us, motion, blocker));
       shown = blocker;
     }
   }

@@ -1,6 +1,9 @@
 /** A ConfigMap changes, but a running container has copies of its values. */
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { Container, Pod } from '../../../kube/types/pod.ts';
+import { evidenceAt } from '../../trace/evidence-at.ts';
+import { fact } from '../../../protocol/cited-text.ts';
+import { allOf, observed, stateOf } from '../../../protocol/evidence.ts';
 import type { ViewState } from '../../../protocol/view-state.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
@@ -134,8 +137,11 @@ export function copyMotions(trace: TraceWindow, write: Write, untilUs: number): 
       return {
         chapter: 'run',
         ...caption(name, source ? name : 'copies.synced', {
-          name: nameOf(pod),
-          seconds: Math.round((us - atUs) / 1_000_000),
+          name: fact(nameOf(pod), evidenceAt(trace, key, atUs)),
+          seconds: fact(
+            Math.round((us - atUs) / 1_000_000),
+            allOf(observed(write.event), stateOf(kubelet, us)),
+          ),
         }),
         subjects: [write.key],
         fields: new Map([[write.key, [plain(entry, stored)]]]),

@@ -1,6 +1,8 @@
 /** A command changes the cluster so that a Pending Pod can be scheduled. */
 import { formatLabels } from '../../../kube/notation/labels.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { citedText, fact } from '../../../protocol/cited-text.ts';
+import { stored } from '../../../protocol/evidence.ts';
 import { isUnschedulable } from '../../cluster-model/objects/effect.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
@@ -40,7 +42,7 @@ export function withWaitingPod(motion: Motion, { key, before }: Write): Motion {
       const shot = motion.show(cluster, t);
       return {
         ...shot,
-        why: { code: 'stage.freed.why', params: { name: nameOf(pod) } },
+        why: citedText('stage.freed.why', { name: fact(nameOf(pod), stored(key, pod)) }),
         sources: [...(shot.sources ?? []), key],
         fields: new Map([...(shot.fields ?? []), [key, fields]]),
       };

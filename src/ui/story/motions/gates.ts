@@ -91,7 +91,7 @@ export function gateMotions(trace: TraceWindow, request: HopEvent): readonly Mot
     );
     return {
       chapter: 'request',
-      ...caption('gates', 'gates', { name: shortUser(user), wanted }),
+      ...caption('gates', 'gates'),
       subjects: [],
       passage: { evidence: observed(request), gates, chain: [], request: verb, response: '', message: '' },
     };

@@ -3,6 +3,8 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { fieldsAt, stringIn } from '../../../kube/relations/fields.ts';
 import type { Container, Pod } from '../../../kube/types/pod.ts';
+import { countOf, fact, phrasing } from '../../../protocol/cited-text.ts';
+import { stored } from '../../../protocol/evidence.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { HIDDEN } from '../poses/fields.ts';
@@ -10,6 +12,7 @@ import type { Motion } from '../poses/motion.ts';
 import { nameOf } from '../poses/names.ts';
 import type { Input } from '../poses/node-work.ts';
 import { caption } from '../texts.ts';
+import { citedNameOf, versionAfter } from '../writes/write-facts.ts';
 
 type VolumeMount = NonNullable<Container['volumeMounts']>[number];
 
@@ -77,7 +80,7 @@ function inputOf(uses: readonly Use[], source: KubeObject): Input {
 }
 
 function inputMotion(report: Write, container: string, inputs: readonly Input[]): Motion {
-  const { source, kind, path } = inputs[0] as Input;
+  const { key, source, kind, path } = inputs[0] as Input;
   const name = inputs.length === 1 && kind === 'volume' ? 'inputs.volume' : 'inputs';
   return {
     atUs: report.request.atUs,
@@ -86,14 +89,14 @@ function inputMotion(report: Write, container: string, inputs: readonly Input[])
     show: (_, t) => ({
       chapter: 'run',
       ...caption(name, name, {
-        n: inputs.length,
-        kind: source.kind,
-        kinds: t('stage.kinds.mixed'),
-        name: nameOf(source),
-        pod: nameOf(report.object),
-        path,
+        n: countOf(inputs.map((input) => stored(input.key, input.source))),
+        kind: fact(source.kind, stored(key, source)),
+        kinds: phrasing(t('stage.kinds.mixed')),
+        name: fact(nameOf(source), stored(key, source)),
+        pod: citedNameOf(report),
+        path: fact(path, versionAfter(report)),
       }),
-      subjects: [report.key, ...inputs.map(({ key }) => key)],
+      subjects: [report.key, ...inputs.map((input) => input.key)],
     }),
   };
 }

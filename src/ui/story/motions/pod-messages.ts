@@ -3,12 +3,13 @@
 import { keyOf } from '../../../kube/json/value.ts';
 import { isPodActive, isPodReady } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { countOf, fact, type Fact } from '../../../protocol/cited-text.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { resourceOf } from '../../trace/request-resource.ts';
 import { lastHop } from '../../trace/hop-search.ts';
 import { observed } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
-import { countOf } from '../../../protocol/reason.ts';
+import { countOf as amountOf } from '../../../protocol/reason.ts';
 import type { HopEvent, TraceEvent } from '../../../protocol/trace.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { partRoleOf, podNameOfProcess } from '../../narration/captions/caption-names.ts';
@@ -20,9 +21,11 @@ import { isFailing } from '../../cluster-model/objects/effect.ts';
 import type { PodLife } from '../writes/pod-lives.ts';
 import { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { isWatchEvent, nearestCause, type Write } from '../../cluster-model/objects/writes.ts';
+import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import { plain, statusField } from '../poses/fields.ts';
 import { scenePodOf } from '../poses/node-usage.ts';
 import { showsCpu } from '../poses/tracks.ts';
+import { versionAfter } from '../writes/write-facts.ts';
 import { notesOf } from './agent-work.ts';
 import { gateMotions } from './gates.ts';
 import {
@@ -42,6 +45,9 @@ import { commandOf } from './terminal.ts';
 import { stampedFields } from './write.ts';
 
 export const clientNameOf = (client: PartId): string => podNameOfProcess(client) ?? partRoleOf(client);
+
+export const clientOf = (request: HopEvent): Fact<string> =>
+  fact(clientNameOf(request.from), observed(request));
 
 function writeStaging(
   write: Write,
@@ -65,43 +71,50 @@ function writeStaging(
 /** `more` are fields that the record does not usually show. */
 export function podWrite(
   kind: PodMotionKind,
-  { pod }: PodLife,
+  life: PodLife,
   write: Write,
   wording: Wording,
   more?: (t: Translate) => Field,
 ): PodMotion {
   const span = { fromUs: write.request.atUs, atUs: write.event.atUs, event: write.request.id };
   return {
-    ...podMotion(kind, pod, span, wording, (cluster, t) =>
+    ...podMotion(kind, life, span, wording, (cluster, t) =>
       writeStaging(write, cluster, t, more && [{ ...more(t), look: 'stamp' }]),
     ),
     writes: [write],
   };
 }
 
-function submitWording({ trace, pod, writes: [{ request }] }: PodLife): Wording {
-  const cpu = milliCpuToCores(scenePodOf(pod).requests.milliCpu);
+function submitWording({ trace, pod, writes: [write] }: PodLife): Wording {
+  const { request } = write;
+  const cpu = fact(milliCpuToCores(scenePodOf(pod).requests.milliCpu), versionAfter(write));
   const [owner] = pod.metadata.ownerReferences ?? [];
-  const what = cpu > 0 ? 'submit.cpu' : 'submit.plain';
+  const what = cpu.value > 0 ? 'submit.cpu' : 'submit.plain';
   if (placeOf(request.from) === 'controllers' && owner)
-    return [what, 'submit.owner', { cpu, kind: owner.kind }];
+    return [what, 'submit.owner', { cpu, kind: fact(owner.kind, versionAfter(write)) }];
   return [what, showsCpu(trace, pod, request.atUs) ? 'submit.blocks' : 'submit.tiles', { cpu }];
 }
 
 /** Why a controller creates the Pod. The counts are those of the instant in which it sends the request. */
-function reconcileMotions({ trace, pod, writes: [write] }: PodLife): readonly PodMotion[] {
+function reconcileMotions(life: PodLife): readonly PodMotion[] {
+  const [write] = life.writes;
   if (placeOf(write.request.from) !== 'controllers') return [];
-  const cluster = new Snapshot(trace, write.request.atUs, [], new Set());
+  const cluster = new Snapshot(life.trace, write.request.atUs, [], new Set());
   const owner = countedOwnerOf([write], cluster);
   const { reason } = write.request;
   if (owner === undefined || reason === undefined) return [];
   // One decision creates several Pods, and the slots already hold the earlier ones.
-  const [desired, found] = [countOf(reason.wanted), cluster.podsOf(owner.object).filter(isPodActive).length];
-  if (found >= desired) return [];
-  const wording = worded('submit.reconcile', { kind: owner.object.kind, found, desired });
+  const active = cluster.podsOf(owner.object).filter(isPodActive);
+  const desired = amountOf(reason.wanted);
+  if (active.length >= desired) return [];
+  const wording = worded('submit.reconcile', {
+    kind: fact(owner.object.kind, cluster.evidenceOf(owner.key)),
+    found: countOf(active.map((pod) => citePod(pod).evidence)),
+    desired: fact(desired, observed(write.request)),
+  });
   return [
     {
-      ...podMotion('reconcile', pod, instantOf(write.request), wording, () => ({})),
+      ...podMotion('reconcile', life, instantOf(write.request), wording, () => ({})),
       show: (_, t) => comparison([write], owner).show(cluster, t),
     },
   ];
@@ -111,7 +124,6 @@ function reconcileMotions({ trace, pod, writes: [write] }: PodLife): readonly Po
 export function creationMotions(life: PodLife): readonly PodMotion[] {
   const {
     trace,
-    pod,
     writes: [write],
   } = life;
   const { request, event } = write;
@@ -129,7 +141,7 @@ export function creationMotions(life: PodLife): readonly PodMotion[] {
     [fromUs, atUs]: readonly [number, number],
     wording: Wording,
   ) =>
-    podMotion(kind, pod, { fromUs, atUs, event: request.id }, wording, (cluster, t) => {
+    podMotion(kind, life, { fromUs, atUs, event: request.id }, wording, (cluster, t) => {
       const staging = writeStaging(write, cluster, t);
       const passage =
         to === 'entrance' || to === 'exit'
@@ -156,7 +168,7 @@ export function creationMotions(life: PodLife): readonly PodMotion[] {
       'sender',
       'entrance',
       [request.atUs, request.dueAtUs],
-      worded('submit.request', { client: clientNameOf(request.from) }),
+      worded('submit.request', { client: clientOf(request) }),
     ),
     leg('admission', 'entrance', 'exit', [request.dueAtUs, admittedUs], worded('submit.admission')),
     { ...leg('store', 'exit', 'etcd', [admittedUs, event.atUs], stored), writes: [write] },
@@ -184,10 +196,11 @@ const listOfPods = (trace: TraceWindow, part: PartId, us: number): HopEvent | un
  */
 export function arrivalMotions(
   kind: keyof typeof ARRIVALS,
-  { trace, pod, hops }: PodLife,
+  life: PodLife,
   part: PartId,
   reaction: Pick<TraceEvent, 'atUs' | 'id'> | undefined,
 ): readonly PodMotion[] {
+  const { trace, pod, hops } = life;
   const [isQueued, node] = [kind === 'enqueue', pod.spec.nodeName ?? ''];
   const watch = hops.find((hop) => isWatchEvent(hop) && hop.to === part);
   const isOnTime =
@@ -201,7 +214,7 @@ export function arrivalMotions(
   // A component that has restarted finds the Pod in a list.
   const message = watch && watch.atUs <= span.atUs ? watch : listOfPods(trace, part, span.atUs);
   return [
-    podMotion(kind, pod, span, ARRIVALS[kind][isOnTime ? 'onTime' : 'late'], (cluster) => ({
+    podMotion(kind, life, span, ARRIVALS[kind][isOnTime ? 'onTime' : 'late'], (cluster) => ({
       trails: message
         ? [
             {
@@ -221,18 +234,19 @@ export function arrivalMotions(
   ];
 }
 
-function statusWording(pod: Pod, occasion: 'start' | 'ready' | 'restart'): Wording {
+function statusWording(write: Write, occasion: 'start' | 'ready' | 'restart'): Wording {
+  const pod = write.object as Pod;
   if (isFailing(pod))
     return [
       occasion === 'restart' ? 'restart.problem' : 'run.problem',
       'run.problem.why',
-      { status: statusField(pod)?.value ?? '' },
+      { status: fact(statusField(pod)?.value ?? '', versionAfter(write)) },
     ];
   if (occasion !== 'start') return worded(occasion === 'ready' ? 'run.ready' : 'restart.status');
   return [
     'run.status',
     isPodReady(pod) ? 'run.status.why' : 'run.status.notReady',
-    { status: pod.status?.phase ?? '' },
+    { status: fact(pod.status?.phase ?? '', versionAfter(write)) },
   ];
 }
 
@@ -254,23 +268,20 @@ export function statusMotions(
       : isPodReady(pod) || isFailing(pod)
         ? undefined
         : plain('phase', phase);
-  return [podWrite('status', life, write, statusWording(pod, occasion), field && (() => field))];
+  return [podWrite('status', life, write, statusWording(write, occasion), field && (() => field))];
 }
 
 /** The Pod's whole path in one picture. */
-export function summaryMotion(
-  { trace, pod, writes: [write] }: PodLife,
-  span: MotionSpan,
-  path: readonly PodMotion[],
-): PodMotion {
+export function summaryMotion(life: PodLife, span: MotionSpan, path: readonly PodMotion[]): PodMotion {
+  const [write] = life.writes;
   const shown = (['store', 'enqueue', 'bind', 'deliver', 'status'] as const).flatMap(
     (kind) => path.findLast((one) => one.kind === kind) ?? [],
   );
-  return podMotion('summary', pod, span, worded('run.summary'), (cluster, t) => ({
+  return podMotion('summary', life, span, worded('run.summary'), (cluster, t) => ({
     ...senderOf(write, t).opens,
     trails: shown.flatMap((motion) => motion.show(cluster, t).trails ?? []),
     followed: {
-      command: commandOf(trace, write),
+      command: commandOf(life.trace, write),
       notes: {
         ...(path.some(({ attempt }) => attempt) && {
           scheduler: { text: t('scene.trail.decide'), tone: 'good' },

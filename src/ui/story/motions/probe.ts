@@ -2,6 +2,7 @@
 
 import { isPodReady } from '../../../kube/pods/pod-status.ts';
 import type { Container, Pod } from '../../../kube/types/pod.ts';
+import { factsOf } from '../../../protocol/cited-text.ts';
 import { resourceOf } from '../../trace/request-resource.ts';
 import { stateOf } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
@@ -76,17 +77,19 @@ export function probeMotion(life: PodLife, result: ProbeResult): PodMotion {
   const { report, probe, ...params } = result;
   const hasFailed = params.failures > 0;
   const outcome = hasFailed ? 'failed' : 'passed';
+  const evidence = stateOf(`kubelet/${life.pod.spec.nodeName}`, report.atUs);
+  const facts = factsOf(params, evidence);
   const wording: Wording = isFatal(result)
-    ? [`restart.${probe}`, 'restart.probe.why', params]
-    : worded(`run.${probe}.${outcome}`, params);
-  return podMotion('probe', life.pod, instantOf(report), wording, (_, t) => {
+    ? [`restart.${probe}`, 'restart.probe.why', facts]
+    : worded(`run.${probe}.${outcome}`, facts);
+  return podMotion('probe', life, instantOf(report), wording, (_, t) => {
     const text = `${probe}Probe: ${t(`scene.probe.${hasFailed && probe !== 'readiness' ? 'failures' : outcome}`, params)}`;
     const note = hasFailed && probe === 'readiness' ? t('scene.notReady') : '';
     return {
       followed: {
         runtime: {
           action: 'probe',
-          evidence: stateOf(`kubelet/${life.pod.spec.nodeName}`, report.atUs),
+          evidence,
           hasFailed,
           calls: [{ text, tone: hasFailed ? 'bad' : 'good' }],
           image: undefined,

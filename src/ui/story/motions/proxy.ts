@@ -1,6 +1,8 @@
 /** kube-proxy turns an EndpointSlice into forwarding rules. */
 import { jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
 import type { EndpointSlice, Service } from '../../../kube/types/service.ts';
+import { countOf, fact, type Fact } from '../../../protocol/cited-text.ts';
+import { observed, stored } from '../../../protocol/evidence.ts';
 import { nodeNameOfPart } from '../../narration/captions/caption-names.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
@@ -10,6 +12,7 @@ import type { RulesWork } from '../poses/node-work.ts';
 import { caption } from '../texts.ts';
 import { specOf } from '../poses/fields.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
+import { versionAfter } from '../writes/write-facts.ts';
 import { deliveriesOf, watchTrail } from './sender.ts';
 
 /** It reads the kernel's tables first. */
@@ -40,6 +43,8 @@ const workOf = (
   synced,
 });
 
+const nodeCountOf = (synced: RulesWork['synced']): Fact => countOf(synced.map(({ sync }) => observed(sync)));
+
 function removalMotions(
   trace: TraceWindow,
   service: Write,
@@ -51,7 +56,10 @@ function removalMotions(
   if (synced.length === 0 || to.length === 0) return [];
   const show = (cluster: Snapshot): Shot => ({
     chapter: 'service',
-    ...caption('proxy.removed', 'proxy.removed', { count: synced.length, value: clusterIP }),
+    ...caption('proxy.removed', 'proxy.removed', {
+      count: nodeCountOf(synced),
+      value: fact(clusterIP, versionAfter(service)),
+    }),
     subjects: [service.key],
     trails: watchTrail(
       synced.map(({ event }) => event),
@@ -79,7 +87,11 @@ export function proxyMotions(trace: TraceWindow, slice: Write, untilUs: number):
   const nodePort = externalTrafficPolicy === 'Local' ? undefined : ports[0]?.nodePort;
   const show = (cluster: Snapshot): Shot => ({
     chapter: 'service',
-    ...caption('proxy', 'proxy', { count: synced.length, value: clusterIP, pods: to.length }),
+    ...caption('proxy', 'proxy', {
+      count: nodeCountOf(synced),
+      value: fact(clusterIP, stored(key, service)),
+      pods: countOf(to.map(() => versionAfter(slice))),
+    }),
     subjects: [slice.key],
     sources: [key],
     trails: watchTrail(
@@ -98,7 +110,9 @@ export function proxyMotions(trace: TraceWindow, slice: Write, untilUs: number):
       nodeWork: workOf(isPending ? 'pendingBalancer' : 'nodePort', service, slice.object, synced),
       show: (cluster) => ({
         ...show(cluster),
-        ...caption('nodePort', isPending ? 'nodePort.pending' : 'nodePort', { nodePort }),
+        ...caption('nodePort', isPending ? 'nodePort.pending' : 'nodePort', {
+          nodePort: fact(nodePort, stored(key, service)),
+        }),
       }),
     },
   ];

@@ -1,4 +1,6 @@
 /** etcd commits one write: the leader appends it to its log, and a majority stores it. */
+import { fact } from '../../../protocol/cited-text.ts';
+import { stateOf } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { EtcdDetail } from '../../../protocol/view-state.ts';
@@ -80,7 +82,7 @@ export function raftMotions(trace: TraceWindow, write: Write): readonly Motion[]
           : { text: t('stage.quorum', counts), tone: 'warning' };
       return {
         chapter: 'raft',
-        ...caption(`raft.${name}`, `raft.${name}`, { leader }),
+        ...caption(`raft.${name}`, `raft.${name}`, { leader: fact(leader, stateOf(leader, atUs)) }),
         subjects: [],
         logs: {
           members,

@@ -1,18 +1,22 @@
 /** Adds the engine's Reasons to a story: why a controller wrote, why a kubelet failed, why an add-on acted, and what is still waited for. */
 import type { Pod } from '../../../kube/types/pod.ts';
-import { type Evidence, observedAll } from '../../../protocol/evidence.ts';
+import { evidenceAt } from '../../trace/evidence-at.ts';
+import { type Caption, citedCaption, factsOf } from '../../../protocol/cited-text.ts';
+import { type Cited, type Evidence, observed, observedAll } from '../../../protocol/evidence.ts';
 import type { Reason, RecordedReason } from '../../../protocol/reason.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { isRestart } from '../../cluster-model/objects/effect.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { INK } from '../../shapes/basics.ts';
 import type { ReasonView } from '../../shapes/poses/reason-pose.ts';
 import { statusField } from '../poses/fields.ts';
-import type { Motion, Shot } from '../poses/motion.ts';
+import type { Motion } from '../poses/motion.ts';
 import { paramsOf, prefixOf, reasonView } from '../poses/reason.ts';
 import { withDistinctPods, withShownPods } from '../poses/endpoints-reason.ts';
 import type { Episode } from '../episode.ts';
 import { type JointReason, jointReasonOf, sumOf } from '../writes/joint-reason.ts';
+import { versionAfter } from '../writes/write-facts.ts';
 import { withDefinitionMotions } from './definitions.ts';
 import { openExitOf, unprobedReasonOf } from './kubelet-waits.ts';
 import type { PodMotion } from './pod-motion.ts';
@@ -27,9 +31,14 @@ const BEFORE_REPORT_IN_US = 200;
 /** Leaves time for the Outcome. */
 const BEFORE_END_IN_US = 10_000;
 
+/** Cites the request or the event that carries the Reason, or else the Pod that it was read from. */
+interface CitedReason extends RecordedReason, Cited {}
+
 /** The decisions without a request, in their order. */
-export const reasonsOf = ({ trace, action, untilUs }: Episode): readonly RecordedReason[] =>
-  trace.eventsBetween(action.atUs, untilUs).flatMap(({ reasons = [] }) => reasons);
+export const reasonsOf = ({ trace, action, untilUs }: Episode): readonly CitedReason[] =>
+  trace
+    .eventsBetween(action.atUs, untilUs)
+    .flatMap(({ id, reasons = [] }) => reasons.map((one) => ({ ...one, evidence: observed(id) })));
 
 /** A decision that sent no request rests on the object that it is about. */
 export function viewOf(
@@ -52,16 +61,15 @@ export function viewOf(
   );
 }
 
-export const captionOf = (reason: Reason): Pick<Shot, 'what' | 'why'> => ({
-  what: { code: `${prefixOf(reason)}.what`, params: paramsOf(reason) },
-  why: { code: `${prefixOf(reason)}.why`, params: paramsOf(reason) },
-});
+const captionOf = (reason: Reason, evidence: Evidence): Caption =>
+  citedCaption(`${prefixOf(reason)}.what`, `${prefixOf(reason)}.why`, factsOf(paramsOf(reason), evidence));
 
 function withControllerReason(motion: Motion): Motion {
   const [first] = motion.writes;
   const joint = first && placeOf(first.request.from) === 'controllers' && jointReasonOf(motion.writes);
   if (!joint) return motion;
   const { reason } = joint;
+  const carrier = motion.writes.find(({ request }) => request.reason === reason) ?? first;
   return {
     ...motion,
     show(cluster, t) {
@@ -72,7 +80,10 @@ function withControllerReason(motion: Motion): Motion {
       const hasCaption = t.has(`reason.${reason.rule}.what`);
       return {
         ...shot,
-        ...(hasCaption && { ...captionOf(reason), sources: [...(shot.sources ?? []), reason.subject] }),
+        ...(hasCaption && {
+          ...captionOf(reason, observed(carrier.request)),
+          sources: [...(shot.sources ?? []), reason.subject],
+        }),
         controllers: {
           ...shot.controllers,
           inside: {
@@ -90,36 +101,39 @@ const isAfterword = ({ writes: [write] }: Motion): boolean =>
   write?.effect === 'status' && /^(?:usage|bounds)$/.test(write.request.reason?.rule ?? '');
 
 /** Replay draws it inside the Pod's node. */
-export const kubeletMotion = ({ atUs, reason }: RecordedReason): Motion => ({
+export const kubeletMotion = ({ atUs, reason, evidence }: CitedReason): Motion => ({
   atUs,
   writes: [],
   reason,
-  show: () => ({ chapter: 'run', ...captionOf(reason), subjects: [reason.subject] }),
+  show: () => ({ chapter: 'run', ...captionOf(reason, evidence), subjects: [reason.subject] }),
 });
+
+const motionBefore = (request: HopEvent, reason: Reason): Motion =>
+  kubeletMotion({ atUs: request.atUs - BEFORE_REPORT_IN_US, reason, evidence: observed(request) });
 
 /** Before the first report of a container that does not run, unless a probe or a pull has a step that shows why. */
 function withFailure(motions: readonly Motion[]): readonly Motion[] {
   const index = motions.findIndex(({ writes: [write] }) => write?.effect === 'fail' && !isRestart(write));
   const report = motions[index]?.writes[0];
   if (report === undefined) return motions;
-  const { reason, atUs } = report.request;
+  const { reason } = report.request;
   const previous: Partial<PodMotion> = motions[index - 1] ?? {};
   const isPullShown = previous.kind === 'pull' && /ImagePull/.test(statusField(report.object)?.value ?? '');
   if (reason?.params === undefined || isPullShown || motions.some((motion) => motion.reason)) return motions;
   const isFinal = abandonedContainersOf(report.object as Pod).includes(String(reason.params['container']));
   const shown = isFinal ? { ...reason, params: { ...reason.params, stage: 'final' } } : reason;
-  return motions.toSpliced(index, 0, kubeletMotion({ atUs: atUs - BEFORE_REPORT_IN_US, reason: shown }));
+  return motions.toSpliced(index, 0, motionBefore(report.request, shown));
 }
 
-function waitMotion(recorded: RecordedReason): Motion {
-  const { atUs, reason } = recorded;
+function waitMotion(recorded: CitedReason): Motion {
+  const { atUs, reason, evidence } = recorded;
   if (reason.rule === 'mount') return kubeletMotion(recorded);
   return {
     atUs,
     writes: [],
     show: (cluster, t) => ({
       chapter: 'wait',
-      ...captionOf(reason),
+      ...captionOf(reason, evidence),
       subjects: [reason.subject],
       aspect: 'relations',
       controllers: {
@@ -150,12 +164,14 @@ function waitMotions(episode: Episode): readonly Motion[] {
 function withAddOnReasons(motions: readonly Motion[]): readonly Motion[] {
   const told = new Set<Reason['rule']>();
   return motions.flatMap((motion) => {
-    const { reason, from = '', atUs = 0 } = motion.writes[0]?.request ?? {};
+    const request = motion.writes[0]?.request;
+    if (request?.reason === undefined) return [motion];
+    const { reason, from } = request;
     const [kind, , namespace, name] = from.split('/');
-    if (reason === undefined || kind !== 'process' || told.has(reason.rule)) return [motion];
+    if (kind !== 'process' || told.has(reason.rule)) return [motion];
     told.add(reason.rule);
     const params = { ...reason.params, author: `pods/${namespace}/${name}` };
-    return [kubeletMotion({ atUs: atUs - BEFORE_REPORT_IN_US, reason: { ...reason, params } }), motion];
+    return [motionBefore(request, { ...reason, params }), motion];
   });
 }
 
@@ -167,16 +183,29 @@ function withProbeWait(motion: Motion, all: readonly Motion[]): Motion {
     ({ reason }) => reason?.rule === 'probe' && reason.params?.['probe'] !== 'liveness',
   );
   const reason = isShown ? undefined : unprobedReasonOf(write);
-  return reason ? { ...kubeletMotion({ atUs: motion.atUs, reason }), writes: motion.writes } : motion;
+  return reason
+    ? {
+        ...kubeletMotion({ atUs: motion.atUs, reason, evidence: versionAfter(write) }),
+        writes: motion.writes,
+      }
+    : motion;
+}
+
+function exitMotions(episode: Episode): readonly Motion[] {
+  const reason = openExitOf(episode);
+  if (reason === undefined) return [];
+  const atUs = episode.untilUs - BEFORE_END_IN_US;
+  return [
+    kubeletMotion({ atUs, reason, evidence: evidenceAt(episode.trace, reason.subject, episode.untilUs) }),
+  ];
 }
 
 export function withReasons(episode: Episode, motions: readonly Motion[]): readonly Motion[] {
   const own = withFailure(motions.filter((motion) => !isAfterword(motion)).map(withControllerReason));
-  const exit = openExitOf(episode);
   return [
     ...withDefinitionMotions(episode, withAddOnReasons(own.map((motion) => withProbeWait(motion, own)))),
     ...waitMotions(episode),
     ...unwatchedMotions(episode),
-    ...(exit ? [kubeletMotion({ atUs: episode.untilUs - BEFORE_END_IN_US, reason: exit })] : []),
+    ...exitMotions(episode),
   ];
 }

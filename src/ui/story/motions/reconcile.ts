@@ -2,9 +2,10 @@
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { countOf, fact } from '../../../protocol/cited-text.ts';
 import { observed, stored } from '../../../protocol/evidence.ts';
 import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
-import { countOf } from '../../../protocol/reason.ts';
+import { countOf as amountOf } from '../../../protocol/reason.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Slots } from '../../shapes/poses/pose.ts';
@@ -48,7 +49,7 @@ export const slotsOf = (
 ): Slots => ({
   kind: 'slots',
   evidence: request?.reason ? observed(request) : stored(key, owner),
-  desired: request?.reason ? countOf(request.reason.wanted) : desiredOf(owner, cluster),
+  desired: request?.reason ? amountOf(request.reason.wanted) : desiredOf(owner, cluster),
   pods: cluster
     .podsOf(owner)
     .filter(isPodActive)
@@ -69,9 +70,15 @@ export const notification = (write: Write, event: HopEvent): Motion => ({
   show(cluster, t) {
     const { actor, opens } = senderOf(write, t);
     const object = cluster.get(event.subject) ?? write.object;
+    const version = cluster.evidenceOf(event.subject);
     return {
       chapter: 'reconcile',
-      ...caption('notice', 'notice', { actor, n: 1, kind: object.kind, name: nameOf(object) }),
+      ...caption('notice', 'notice', {
+        actor,
+        n: countOf([version]),
+        kind: fact(object.kind, version),
+        name: fact(nameOf(object), version),
+      }),
       subjects: [event.subject],
       trails: watchTrail([event], cluster),
       ...opens,
@@ -95,8 +102,8 @@ export const comparison = ([write, ...rest]: Writes, { key, object }: KeyedObjec
       chapter: 'reconcile',
       ...caption('compare', hasTerminating ? 'compare.terminating' : 'compare', {
         actor,
-        desired: inside.desired,
-        actual: pods.length,
+        desired: fact(slots.desired, slots.evidence),
+        actual: countOf(pods.map(({ evidence }) => evidence)),
       }),
       subjects: [key],
       trails: watchTrail([write.trigger], cluster),

@@ -12,6 +12,7 @@ import { appOf, isWorkload } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Deployment } from '../../../kube/types/workload.ts';
 import { controllerOf } from '../../../kube/api/owner-references.ts';
+import { fact } from '../../../protocol/cited-text.ts';
 import { stored } from '../../../protocol/evidence.ts';
 import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -30,12 +31,12 @@ import {
   specOf,
   statusField,
 } from '../poses/fields.ts';
-import { nameOf } from '../poses/names.ts';
 import { podStateOf } from '../poses/nodes.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
+import { lastWritesOf, objectCountOf, versionAfter } from '../writes/write-facts.ts';
 import { keysOf, senderOf, writeTrail } from './sender.ts';
 import { changesTemplate } from './write-caption.ts';
-import { objectParams, stampedFields } from './write.ts';
+import { stampedFields } from './write.ts';
 
 type Turn = 'up' | 'down' | 'ready' | 'stuck';
 
@@ -240,12 +241,11 @@ function show(change: Write, rounds: readonly Round[], from: number, cluster: Sn
     rounds.find((round) => round.turn === 'up' || round.turn === 'down')?.writes[0] ?? first,
     t,
   );
-  const params = {
-    ...objectParams(writes, t),
-    actor,
-    name: nameOf(first.object),
-    value: (scalings.length > 0 ? fields.get(first.key)?.[0] : statusField(first.object))?.value ?? '',
-  };
+  const [scaling] = lastWritesOf(scalings);
+  const value = scaling
+    ? fact(sizeOf(scaling.after), versionAfter(scaling))
+    : fact(statusField(first.object)?.value ?? '', versionAfter(first));
+  const params = { n: objectCountOf(writes), actor, value };
   const isDone = cluster
     .podsOf(deployment)
     .filter(isPodActive)

@@ -2,6 +2,7 @@
 
 import { lookupTable } from '../../../base/lookup.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { fact } from '../../../protocol/cited-text.ts';
 import { evidenceAt } from '../../trace/evidence-at.ts';
 import { observed } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
@@ -11,6 +12,7 @@ import type { RuntimeView } from '../../shapes/poses/close-up-pose.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import type { PodLife } from '../writes/pod-lives.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
+import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import { amountsText, plain, SIGKILL_EXIT_CODE } from '../poses/fields.ts';
 import { shortImage } from '../poses/names.ts';
 import { pendingFields, podMotion, type PodMotion, type Wording } from './pod-motion.ts';
@@ -111,7 +113,11 @@ export function callMotions(
   const [answer, action] = call ? [trace.answerOf(call.id), ACTIONS[call.verb]] : [];
   if (!call || !answer || !action) return [];
   const [container, hasFailed, code] = [containerOf(call), answer.verb !== 'ok', `${episode}.${action}`];
-  const params = { runtime: partRoleOf(call.to), container, image: imageFor(pod, container) };
+  const params = {
+    runtime: fact(partRoleOf(call.to), observed(call)),
+    container: fact(container, observed(call)),
+    image: fact(imageFor(pod, container), citePod(pod).evidence),
+  };
   const ending =
     action === 'stop' && !hasFailed && (wasKilled(life, container, answer.atUs) ? 'killed' : 'exited');
   const wording: Wording = hasFailed
@@ -125,7 +131,7 @@ export function callMotions(
     ([text, id]): Note => ({ text, tone: trace.answerOf(id)?.verb === 'ok' ? 'good' : 'bad' }),
   );
   return [
-    podMotion(action, pod, { fromUs: call.atUs, atUs: answer.dueAtUs, event: call.id }, wording, (_, t) => ({
+    podMotion(action, life, { fromUs: call.atUs, atUs: answer.dueAtUs, event: call.id }, wording, (_, t) => ({
       ...(code === 'run.start' && { fields: pendingFields(pod, 'status') }),
       followed: {
         runtime: {

@@ -3,16 +3,24 @@
 import type { Decision } from '../../../protocol/view-state.ts';
 import { nodesInOrder, passesFilters, scoringNameOf } from '../../narration/decision/checks.ts';
 import type { DecisionStage } from '../../shapes/poses/close-up-pose.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
 import { decidingPluginOf, hasPluginText, rankedRowsOf } from '../poses/scores.ts';
 import type { Attempt } from '../poses/motion.ts';
+import { type DecisionFacts, decisionFactsOf } from './decision-facts.ts';
 import { pluginWordingOf } from './plugin-caption.ts';
 import { worded, type Wording } from './pod-motion.ts';
 
-function filterWording(decision: Decision): Wording {
+const namesOf = (nodes: Decision['nodes']): readonly string[] => nodes.map(({ name }) => name);
+
+function filterWording(decision: Decision, facts: DecisionFacts): Wording {
   const rejected = nodesInOrder(decision).filter((node) => !passesFilters(node));
   const count = decision.nodes.length;
-  const params = { count, rejected: rejected.length, node: rejected[0]?.name ?? '' };
-  const message = decision.fitError;
+  const params = {
+    count: facts.count('nodes', namesOf(decision.nodes)),
+    rejected: facts.count('nodes', namesOf(rejected)),
+    node: facts.recorded(rejected[0]?.name ?? ''),
+  };
+  const message = facts.recorded(decision.fitError);
   if (count === 0) return ['schedule.filter.early', 'schedule.message', { message }];
   const isAboutResources = rejected.some(({ filters }) => filters.at(-1)?.lacks !== undefined);
   const why = isAboutResources ? 'schedule.filter.requests' : 'schedule.filter.why';
@@ -27,8 +35,8 @@ const DEFAULT_REQUEST_TEXTS: ReadonlyMap<string, string> = new Map([
   ['MostAllocated', 'schedule.choose.defaults.packed'],
 ]);
 
-function chooseWording(decision: Decision): Wording {
-  const params = { node: decision.chosen, count: decision.tied.length };
+function chooseWording(decision: Decision, facts: DecisionFacts): Wording {
+  const params = { node: facts.recorded(decision.chosen), count: facts.count('nodes', decision.tied) };
   if (decision.tied.length > 1) return worded('schedule.tie', params);
   const plugin = decidingPluginOf(decision);
   if (plugin === undefined) return worded('schedule.only', params);
@@ -45,40 +53,45 @@ function chooseWording(decision: Decision): Wording {
   return [
     'schedule.choose',
     `schedule.choose.${hasPluginText(plugin) ? name : 'other'}`,
-    { ...params, plugin },
+    { ...params, plugin: facts.recorded(plugin) },
   ];
 }
 
-function preemptWording({ preemption }: Decision): Wording {
+function preemptWording({ preemption }: Decision, facts: DecisionFacts): Wording {
   return worded('schedule.preempt', {
-    node: preemption?.chosen?.node ?? '',
-    count: preemption?.chosen?.pods.length ?? 0,
+    node: facts.recorded(preemption?.chosen?.node ?? ''),
+    count: facts.count('pods', preemption?.chosen?.pods ?? []),
   });
 }
 
-function usualWording(stage: DecisionStage, { decision, isNominated }: Attempt): Wording {
+function usualWording(
+  stage: DecisionStage,
+  { decision, isNominated }: Attempt,
+  facts: DecisionFacts,
+): Wording {
   switch (stage) {
     case 'filter':
       return isNominated
-        ? worded('schedule.filter.nominated', { node: decision.chosen })
-        : filterWording(decision);
+        ? worded('schedule.filter.nominated', { node: facts.recorded(decision.chosen) })
+        : filterWording(decision, facts);
     case 'score':
       return [
         'schedule.score',
         `schedule.score.${decision.strategy ?? 'why'}`,
-        { count: decision.nodes.filter(passesFilters).length },
+        { count: facts.count('nodes', namesOf(decision.nodes.filter(passesFilters))) },
       ];
     case 'choose':
-      return chooseWording(decision);
+      return chooseWording(decision, facts);
     case 'preempt':
-      return preemptWording(decision);
+      return preemptWording(decision, facts);
     case 'unschedulable':
       return worded('schedule.pending');
   }
 }
 
-export function decisionWording(stage: DecisionStage, attempt: Attempt): Wording {
-  const [usualWhat, usualWhy, usual] = usualWording(stage, attempt);
-  const { what = usualWhat, why = usualWhy, params } = pluginWordingOf(stage, attempt.decision) ?? {};
+export function decisionWording(trace: TraceWindow, stage: DecisionStage, attempt: Attempt): Wording {
+  const facts = decisionFactsOf(trace, attempt);
+  const [usualWhat, usualWhy, usual] = usualWording(stage, attempt, facts);
+  const { what = usualWhat, why = usualWhy, params } = pluginWordingOf(stage, attempt.decision, facts) ?? {};
   return [what, why, { ...usual, ...params }];
 }

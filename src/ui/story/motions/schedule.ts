@@ -1,9 +1,6 @@
 /** The scheduler filters and scores the nodes for one Pod. */
 
 import type { Pod } from '../../../kube/types/pod.ts';
-import { passesFilters } from '../../narration/decision/checks.ts';
-import { evidenceAt } from '../../trace/evidence-at.ts';
-import { counted, type Evidence, stateOf } from '../../../protocol/evidence.ts';
 import type { Decision } from '../../../protocol/view-state.ts';
 import { type SchedulingCycle, schedulingCyclesOf } from '../../narration/decision/cycles.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -31,18 +28,6 @@ export function attemptOf(trace: TraceWindow, { scheduler, decision }: Schedulin
   return { scheduler, decision, isNominated };
 }
 
-/** The scheduler's record, and the groups of nodes that a caption counts. */
-function decisionEvidenceOf(trace: TraceWindow, { scheduler, decision }: Attempt): readonly Evidence[] {
-  const { nodes, tied, startedAtUs } = decision;
-  const groups = [nodes, nodes.filter(passesFilters), nodes.filter((node) => !passesFilters(node))];
-  const cite = (name: string) => ({ evidence: evidenceAt(trace, `nodes/${name}`, startedAtUs) });
-  return [
-    stateOf(scheduler, startedAtUs),
-    ...groups.map((group) => counted(group.map(({ name }) => cite(name)))),
-    counted(tied.map(cite)),
-  ];
-}
-
 /** One motion for each stage that the cycle has reached. With `isBrief`, scoring and choosing are one. */
 export function schedulingMotions(
   trace: TraceWindow,
@@ -58,16 +43,11 @@ export function schedulingMotions(
     if (first === undefined || last === undefined || isSkipped) return [];
     const plays = isBrief && stage === 'choose' ? stages.slice(1) : [stage];
     const span = { fromUs: first.atUs, atUs: last.untilUs, event: first.event };
-    const motion = podMotion(stage, pod, span, decisionWording(stage, attempt), () => ({
+    const motion = podMotion(stage, { trace, pod }, span, decisionWording(trace, stage, attempt), () => ({
       scheduler: { part: cycle.scheduler },
       followed: { deciding: { ...attempt, plays } },
     }));
-    return {
-      ...motion,
-      attempt,
-      evidence: decisionEvidenceOf(trace, attempt),
-      scheduled: `pods/${cycle.decision.pod}`,
-    };
+    return { ...motion, attempt, scheduled: `pods/${cycle.decision.pod}` };
   });
 }
 
@@ -91,7 +71,9 @@ export function attemptMotions({ trace, cycles, pod }: PodLife): readonly PodMot
     const start = instantOf({ atUs: cycle.decision.startedAtUs, id: cycle.marks[0]?.event ?? 0 });
     if (previous)
       motions.push(
-        podMotion('retry', pod, start, worded('schedule.retry'), () => ({ followed: { isQueued: true } })),
+        podMotion('retry', { trace, pod }, start, worded('schedule.retry'), () => ({
+          followed: { isQueued: true },
+        })),
       );
     motions.push(...schedulingMotions(trace, cycle, pod));
     previous = cycle;
@@ -103,10 +85,10 @@ export function attemptMotions({ trace, cycles, pod }: PodLife): readonly PodMot
 export const needsRemedy = (decision: Decision | undefined): boolean =>
   decision?.chosen === '' && !decision.preemption?.chosen && decision.user === undefined;
 
-export const whatIfMotion = (pod: Pod, span: MotionSpan, attempt: Attempt): PodMotion => ({
+export const whatIfMotion = (life: PodLife, span: MotionSpan, attempt: Attempt): PodMotion => ({
   ...podMotion(
     'whatIf',
-    pod,
+    life,
     span,
     worded(needsRemedy(attempt.decision) ? 'whatIf.remedy' : 'whatIf.ask'),
     () => ({

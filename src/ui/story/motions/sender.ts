@@ -1,5 +1,6 @@
 /** Who sent a write, and the trails to and from it. */
 import { lookupTable } from '../../../base/lookup.ts';
+import { fact, type Fact } from '../../../protocol/cited-text.ts';
 import { observed } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
@@ -72,13 +73,14 @@ function controllerOf(write: Write): string {
 export function senderOf(
   write: Write,
   t: Translate,
-): { readonly actor: string; readonly opens: Pick<Shot, 'client' | 'controllers'> } {
+): { readonly actor: Fact<string>; readonly opens: Pick<Shot, 'client' | 'controllers'> } {
   const { from: part } = write.request;
   const place = placeOf(part);
+  const evidence = observed(write.request);
   if (place !== 'controllers') {
     const name = write.isOwn && isSentByHelm(write) ? 'Helm' : partName(part);
     return {
-      actor: t('stage.program', { name }),
+      actor: fact(t('stage.program', { name }), evidence),
       opens: place === 'client' ? { client: { name, part } } : {},
     };
   }
@@ -88,7 +90,10 @@ export function senderOf(
   const [kind, code] = [CONTROLLED_KINDS[account], `stage.account.${account}`];
   const name = t.has(code) ? t.say({ code }) : kind ? t('stage.controller', { kind }) : account;
   const title = t.has(code) ? name.charAt(0).toUpperCase() + name.slice(1) : name;
-  return { actor: t('stage.actor', { name }), opens: { controllers: { title, part, ...host } } };
+  return {
+    actor: fact(t('stage.actor', { name }), evidence),
+    opens: { controllers: { title, part, ...host } },
+  };
 }
 
 const unique = (values: readonly string[]): readonly string[] => [...new Set(values)];

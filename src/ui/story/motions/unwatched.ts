@@ -4,7 +4,8 @@ import { kindOf } from '../../../kube/kinds/kinds.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import { grantsOf, isControllerOf } from '../../../kube/support/stand-ins.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import { observed } from '../../../protocol/evidence.ts';
+import { citedCaption, fact, type Fact } from '../../../protocol/cited-text.ts';
+import { observed, stored } from '../../../protocol/evidence.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
@@ -12,10 +13,11 @@ import type { Translate } from '../../kit/i18n.ts';
 import type { Side } from '../../shapes/poses/reason-pose.ts';
 import type { Episode } from '../episode.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
+import { versionAfter } from '../writes/write-facts.ts';
 import { deliveriesOf, keysOf, placeOf } from './sender.ts';
 
 /** A Pod that may write the object's status, although it watches nothing, is a stand-in for its operator. */
-function standInFor({ key, object }: Write, { index }: Snapshot): string | undefined {
+function standInFor({ key, object }: Write, { index }: Snapshot): Fact<string> | undefined {
   const [resource = '', ...group] = key.slice(0, key.indexOf('/')).split('.');
   const target = { resource, group: group.join('.'), namespace: object.metadata.namespace ?? '' };
   const list = (plural: string): readonly KubeObject[] =>
@@ -23,13 +25,13 @@ function standInFor({ key, object }: Write, { index }: Snapshot): string | undef
   const found = index
     .list<Pod>('pods')
     .find(({ object: pod }) => isControllerOf(grantsOf(pod.metadata.namespace, pod.spec, list), target));
-  return found && appOf(found.object).name;
+  return found && fact(appOf(found.object).name, stored(found.key, found.object));
 }
 
 function show(write: Write, writes: readonly Write[], cluster: Snapshot, t: Translate): Shot {
   const [{ kind }, operator] = [write.object, standInFor(write, cluster)];
   const name = operator === undefined ? 'unwatched' : 'standIn';
-  const params = { kind, operator: operator ?? '' };
+  const params = { kind: fact(kind, versionAfter(write)), ...(operator && { operator }) };
   const running: Side['operand'] =
     operator === undefined
       ? {
@@ -39,13 +41,12 @@ function show(write: Write, writes: readonly Write[], cluster: Snapshot, t: Tran
         }
       : {
           kind: 'list',
-          entries: [{ name: operator, value: t('reason.standIn.state'), mark: 'waiting' }],
+          entries: [{ name: operator.value, value: t('reason.standIn.state'), mark: 'waiting' }],
           rest: '',
         };
   return {
     chapter: 'reconcile',
-    what: { code: `reason.${name}.what`, params },
-    why: { code: `reason.${name}.why`, params },
+    ...citedCaption(`reason.${name}.what`, `reason.${name}.why`, params),
     subjects: keysOf(writes.filter(({ object }) => object.kind === kind)),
     aspect: 'relations',
     controllers: {

@@ -1,6 +1,8 @@
 /** Time passes until a deadline. */
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { fact, type Fact } from '../../../protocol/cited-text.ts';
+import { observed } from '../../../protocol/evidence.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { showTimeStrip } from '../../narration/direction.ts';
 import type { Countdown } from '../../shapes/poses/pose.ts';
@@ -10,6 +12,7 @@ import { exitCodeOf, plain, SIGKILL_EXIT_CODE } from '../poses/fields.ts';
 import { nameOf } from '../poses/names.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
 import type { Writes } from '../writes/causal-groups.ts';
+import { citedNameOf, versionAfter } from '../writes/write-facts.ts';
 import { accountOf, isAbandoned, keysOf, senderOf } from './sender.ts';
 
 import '../../cluster-model/texts.ts';
@@ -19,6 +22,10 @@ const SECOND_IN_US = 1_000_000;
 const NOTICEABLE_IN_US = 3 * SECOND_IN_US;
 
 const secondsBetween = (fromUs: number, toUs: number): number => Math.round((toUs - fromUs) / SECOND_IN_US);
+
+/** From a write until the request that ends a wait. */
+const waitBetween = (start: Write, end: Write): Fact<number> =>
+  fact(secondsBetween(start.event.atUs, end.request.atUs), observed(start.event, end.request));
 
 const countdown = (
   seconds: number,
@@ -45,8 +52,9 @@ export function gracePeriodOf({ key, object, event }: Write, us: number, t: Tran
 function shutdown(mark: Write, removal: Write): Motion {
   const pod = removal.object as Pod;
   const grace = mark.object.metadata.deletionGracePeriodSeconds ?? 0;
-  const seconds = Math.min(grace, secondsBetween(mark.event.atUs, removal.request.atUs));
-  const wasKilled = exitCodeOf(pod) === SIGKILL_EXIT_CODE && seconds === grace;
+  const taken = waitBetween(mark, removal);
+  const seconds = taken.value < grace ? taken : fact(grace, versionAfter(mark));
+  const wasKilled = exitCodeOf(pod) === SIGKILL_EXIT_CODE && seconds.value === grace;
   const why = wasKilled
     ? 'killed'
     : pod.spec.containers.some(({ lifecycle }) => lifecycle?.preStop)
@@ -57,21 +65,21 @@ function shutdown(mark: Write, removal: Write): Motion {
     writes: [],
     show: (_, t) => ({
       chapter: 'stop',
-      ...caption(wasKilled ? 'killed' : 'shutdown', why, { name: nameOf(pod), seconds }),
+      ...caption(wasKilled ? 'killed' : 'shutdown', why, { name: citedNameOf(mark), seconds }),
       subjects: [mark.key],
       openPod: gracePeriodOf(mark, removal.request.atUs, t),
     }),
   };
 }
 
-function tolerationWait({ key, object, event }: Write, evictions: readonly Write[], end: Write): Motion {
-  const seconds = secondsBetween(event.atUs, end.request.atUs);
+function tolerationWait(taint: Write, evictions: readonly Write[], end: Write): Motion {
+  const { key } = taint;
   return {
     atUs: end.request.atUs,
     writes: [],
     show: () => ({
       chapter: 'wait',
-      ...caption('toleration', 'toleration', { seconds, name: nameOf(object) }),
+      ...caption('toleration', 'toleration', { seconds: waitBetween(taint, end), name: citedNameOf(taint) }),
       subjects: keysOf(evictions),
       picture: showTimeStrip(key, key, ...keysOf(evictions)),
     }),
@@ -79,21 +87,22 @@ function tolerationWait({ key, object, event }: Write, evictions: readonly Write
 }
 
 /** The Pod garbage collector gives a deleted Node time to come back. */
-function quarantine({ key, object, event }: Write, writes: Writes): Motion {
+function quarantine(removal: Write, writes: Writes): Motion {
+  const { key, object } = removal;
   const [end] = writes;
-  const seconds = secondsBetween(event.atUs, end.request.atUs);
+  const seconds = waitBetween(removal, end);
   return {
     atUs: end.request.atUs,
     writes: [],
     show: (_, t) => ({
       chapter: 'wait',
-      ...caption('quarantine', 'quarantine', { seconds, name: nameOf(object) }),
+      ...caption('quarantine', 'quarantine', { seconds, name: citedNameOf(removal) }),
       subjects: keysOf(writes),
       sources: [key],
       fields: new Map(keysOf(writes).map((pod) => [pod, [plain('nodeName', nameOf(object))]])),
       controllers: {
         ...senderOf(end, t).opens.controllers,
-        inside: countdown(seconds, [0, 1], t('stage.quarantine', { name: nameOf(object) }), t),
+        inside: countdown(seconds.value, [0, 1], t('stage.quarantine', { name: nameOf(object) }), t),
       },
     }),
   };

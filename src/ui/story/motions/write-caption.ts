@@ -1,15 +1,16 @@
 /** Chooses the words for a group of writes. Any kind gets a caption, and known relations get a better reason. */
 import { lookupTable } from '../../../base/lookup.ts';
-import { jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
+import { jsonEqual } from '../../../kube/json/value.ts';
 import { isPodTerminal, isRejected } from '../../../kube/pods/pod-status.ts';
 import { claimKeysOf } from '../../../kube/pods/volumes.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import { releaseIdOf } from '../../../kube/relations/helm-releases.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { countOf, fact, factsOf, type Variables } from '../../../protocol/cited-text.ts';
+import { absent } from '../../../protocol/evidence.ts';
 import { hasGivenUp } from './retries.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
-import type { Text } from '../../../protocol/text.ts';
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { publishesUnready } from '../poses/endpoints-reason.ts';
@@ -30,14 +31,14 @@ import {
   specOf,
   statusField,
 } from '../poses/fields.ts';
-import { nameOf } from '../poses/names.ts';
 import { isSentByHelm } from './terminal.ts';
 import { waitingClaimsOf } from './waiting-claims.ts';
 import { isHook } from '../writes/hooks.ts';
+import { citedNameOf, objectCountOf, versionAfter, versionsAround } from '../writes/write-facts.ts';
 import { accountOf, isAbandoned, keysOf, placeOf, verbOf } from './sender.ts';
 import { programOf } from './terminal.ts';
 
-type Wording = readonly [chapter: ChapterName, what: What, why: Why, params?: Text['params']];
+type Wording = readonly [chapter: ChapterName, what: What, why: Why, params?: Variables];
 
 export const changesTemplate = ({ before, after }: Write): boolean =>
   before !== undefined && after !== undefined && !jsonEqual(specOf(before).template, specOf(after).template);
@@ -49,10 +50,10 @@ function selectorWording({ key, object }: Write, cluster: Snapshot): Wording {
   const pods = relationsFromObject(cluster.index, { key, object }).filter(
     ({ type, to }) => type === 'selects' && to.startsWith('pods/'),
   );
-  const matches = new Set(pods.map(({ to }) => to)).size;
+  const matches = countOf([...new Set(pods.map(({ to }) => to))].map((pod) => cluster.evidenceOf(pod)));
   const { clusterIP, publishNotReadyAddresses } = specOf(object);
   const why = clusterIP === 'None' && !publishNotReadyAddresses ? 'select.headless' : 'select';
-  return ['store', 'select', matches > 0 ? why : 'select.none', { matches }];
+  return ['store', 'select', matches.value > 0 ? why : 'select.none', { matches }];
 }
 
 function serviceWording(write: Write, cluster: Snapshot): Wording {
@@ -86,12 +87,16 @@ const PURPOSES = lookupTable<Why>({
 });
 
 /** The first object that a new workload refers to in vain. */
-function missingOf(writes: Writes, { index, written }: Snapshot): Text['params'] | undefined {
+function missingOf(writes: Writes, { index, written }: Snapshot): Variables | undefined {
   const [first] = writes
     .filter(({ object }) => imageOf(object))
     .flatMap((write) => relationsFromObject(index, write))
-    .flatMap(({ to, broken }) => (broken?.reason === 'not-found' && !written.includes(to) ? broken : []));
-  return first && { missingKind: first.kind, missing: first.name };
+    .flatMap(({ to, broken }) =>
+      broken?.reason === 'not-found' && !written.includes(to)
+        ? [factsOf({ missingKind: broken.kind, missing: broken.name }, absent(to))]
+        : [],
+    );
+  return first;
 }
 
 function ownCreateWording(writes: Writes, cluster: Snapshot): Wording {
@@ -120,13 +125,13 @@ function ownCreateWording(writes: Writes, cluster: Snapshot): Wording {
 function podCreateWording(writes: Writes, pod: Write, cluster: Snapshot): Wording {
   const owner = cluster.ownerOf(pod.object)?.object.kind;
   const after = writes[0].cause?.effect;
-  const claims = writes.filter(({ object }) => object.kind !== 'Pod').length;
-  if (owner === 'StatefulSet' && writes.length === claims + 1)
+  const claims = writes.filter(({ object }) => object.kind !== 'Pod');
+  if (owner === 'StatefulSet' && writes.length === claims.length + 1)
     return [
       'reconcile',
-      claims > 0 ? 'create.claim' : 'create',
+      claims.length > 0 ? 'create.claim' : 'create',
       after === 'ready' ? 'create.ordered' : 'create.stateful',
-      { pod: nameOf(pod.object), claims },
+      { pod: citedNameOf(pod), claims: objectCountOf(claims) },
     ];
   if (after === 'mark' || (writes[0].cause && isAbandoned(writes[0].cause)))
     return ['reconcile', 'create', 'create.replacement'];
@@ -212,7 +217,8 @@ function updateWording(writes: Writes, fields: readonly Field[], cluster: Snapsh
   if (field.name === 'selected-node') return ['storage', 'selectNode', 'selectNode'];
   if (keysOf(writes).length === 1 && field.look === 'label') return selectorWording(write, cluster);
   const why = updateReason(writes.find(changesTemplate) ?? write, field);
-  return [chapter, isOneChange(writes, fields) ? changeOf(write) : 'update.many', why, { field: field.name }];
+  const what = isOneChange(writes, fields) ? changeOf(write) : 'update.many';
+  return [chapter, what, why, { field: fact(field.name, versionsAround(write)) }];
 }
 
 function graceReason(writes: Writes): Why {
@@ -225,11 +231,11 @@ function graceReason(writes: Writes): Why {
 function markWording(writes: Writes): Wording {
   const [write] = writes;
   const { kind, metadata } = write.object;
-  const params = { seconds: metadata.deletionGracePeriodSeconds ?? 0 };
+  const seconds = fact(metadata.deletionGracePeriodSeconds ?? 0, versionAfter(write));
   if (placeOf(write.request.from) === 'scheduler') return ['schedule', 'preempt', 'preempt'];
   if (verbOf(write.request) === 'evict') return ['delete', 'evict', 'evict'];
   if (accountOf(write) === 'node-controller') return ['delete', 'evict', 'evict.taint'];
-  if (kind === 'Pod' && params.seconds > 0) return ['delete', 'mark', graceReason(writes), params];
+  if (kind === 'Pod' && seconds.value > 0) return ['delete', 'mark', graceReason(writes), { seconds }];
   if (kind === 'Namespace') return ['delete', 'mark', 'mark.namespace'];
   return [
     'delete',
@@ -251,7 +257,9 @@ function stopWording(writes: Writes, cluster: Snapshot): Wording {
   const bare = writes.find((one) => !one.object.metadata.ownerReferences?.length);
   if (!writes.some(({ object }) => hasEverStarted(object))) return ['stop', 'unstarted', 'unstarted'];
   if (keptClaimsOf(writes, cluster).length > 0) return ['stop', 'stopped', 'stopped.claims'];
-  return ['stop', 'stopped', bare ? 'stopped.bare' : 'stopped', { pod: nameOf((bare ?? writes[0]).object) }];
+  return bare
+    ? ['stop', 'stopped', 'stopped.bare', { pod: citedNameOf(bare) }]
+    : ['stop', 'stopped', 'stopped'];
 }
 
 /** The user has removed the record of a Pod that was still on its node. */
@@ -328,21 +336,24 @@ function statusWording(writes: Writes): Wording {
     : ['reconcile', 'status', kind === 'Node' ? 'status.node' : 'status'];
 }
 
-function releaseWording({ effect, object }: Write, cluster: Snapshot): Wording {
+function releaseWording(write: Write, cluster: Snapshot): Wording {
+  const { effect, object } = write;
   const { version = '', status = '' } = object.metadata.labels ?? {};
   const name = effect === 'create' ? 'helm.record' : effect === 'remove' ? 'helm.purge' : 'helm.status';
   const isUnchanged =
     status === 'deployed' && name === 'helm.status' && cluster.written.every(isReleaseSecretKey);
-  return ['store', name, isUnchanged ? 'helm.unchanged' : name, { revision: version, value: status }];
+  const params = factsOf({ revision: version, value: status }, versionAfter(write));
+  return ['store', name, isUnchanged ? 'helm.unchanged' : name, params];
 }
 
 const bindReason = ({ request, isOwn }: Write): Why =>
   placeOf(request.from) === 'scheduler' ? 'bind' : isOwn ? 'bind.own' : 'bind.external';
 
-function ephemeralWording(pod: KubeObject): Wording {
-  const { name = '', phase = 'starting', reason = '' } = ephemeralOf(pod) ?? {};
+function ephemeralWording(write: Write): Wording {
+  const { name = '', phase = 'starting', reason = '' } = ephemeralOf(write.object) ?? {};
   const what = `ephemeral.${phase}` as const;
-  return [phase === 'starting' ? 'store' : 'run', what, what, { container: name, reason }];
+  const params = factsOf({ container: name, reason }, versionAfter(write));
+  return [phase === 'starting' ? 'store' : 'run', what, what, params];
 }
 
 function finishWording(pod: Pod, cluster: Snapshot): Wording {
@@ -357,8 +368,8 @@ function unschedulableWording(write: Write, cluster: Snapshot): Wording {
   if (key === undefined) return ['schedule', 'unschedulable', 'unschedulable'];
   const claim = cluster.index.get(key);
   const params = {
-    claim: key.slice(key.lastIndexOf('/') + 1),
-    status: (claim && statusField(claim)?.value) ?? '',
+    claim: fact(key.slice(key.lastIndexOf('/') + 1), cluster.evidenceOf(key)),
+    status: fact((claim && statusField(claim)?.value) ?? '', cluster.evidenceOf(key)),
   };
   return ['schedule', 'unschedulable', claim ? 'unschedulable.claim' : 'unschedulable.missing', params];
 }
@@ -366,7 +377,9 @@ function unschedulableWording(write: Write, cluster: Snapshot): Wording {
 function endpointsWording(writes: Writes, cluster: Snapshot): Wording {
   if (writes.some(({ object }) => publishesUnready(cluster.ownerOf(object)?.object, cluster)))
     return ['service', 'endpoints.published', 'endpoints.published'];
-  const ready = keysOf(writes).flatMap((one) => readyAddressesOf(cluster.get(one))).length;
+  const ready = countOf(
+    keysOf(writes).flatMap((key) => readyAddressesOf(cluster.get(key)).map(() => cluster.evidenceOf(key))),
+  );
   const isSelected = accountOf(writes[0]) === 'endpointslice-controller';
   return ['service', 'endpoints', isSelected ? 'endpoints' : 'endpoints.manual', { ready }];
 }
@@ -386,9 +399,9 @@ export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Sna
     case 'create':
       return createWording(writes, cluster);
     case 'update':
-      return addsEphemeral(writes[0]) ? ephemeralWording(object) : updateWording(writes, fields, cluster);
+      return addsEphemeral(writes[0]) ? ephemeralWording(writes[0]) : updateWording(writes, fields, cluster);
     case 'ephemeral':
-      return ephemeralWording((writes.at(-1) as Write).object);
+      return ephemeralWording(writes.at(-1) as Write);
     case 'mark':
     case 'remove':
       return deleteWording(writes, cluster);

@@ -5,6 +5,8 @@ import { isWorkload } from '../../../kube/relations/app.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import { selectorAt } from '../../../kube/relations/selectors.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { countOf, fact, phrasing, type Variables } from '../../../protocol/cited-text.ts';
+import { observed } from '../../../protocol/evidence.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { isListReason } from '../../../protocol/reason.ts';
 import { addsEphemeral } from '../../cluster-model/objects/ephemeral.ts';
@@ -35,6 +37,7 @@ import {
 } from '../poses/fields.ts';
 import { nameOf, shortLabels, wholeNameOf } from '../poses/names.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
+import { objectCountOf, versionAfter } from '../writes/write-facts.ts';
 import { countedOwnerOf, slotsOf } from './reconcile.ts';
 import {
   accountOf,
@@ -151,14 +154,16 @@ export function stampedFields(write: Write, cluster: Snapshot, t: Translate): re
 }
 
 /** The parameters of `{objects}` in a caption. */
-export function objectParams(writes: Writes, t: Translate) {
+export function objectParams(writes: Writes, t: Translate): Variables {
   const [{ object }] = writes;
+  const version = versionAfter(writes[0]);
+  const name = object.kind === 'Pod' && object.metadata.generateName ? nameOf(object) : wholeNameOf(object);
   const isAlike = writes.every((write) => write.object.kind === object.kind) && !/[sy]$/.test(object.kind);
   return {
-    n: keysOf(writes).length,
-    kind: object.kind,
-    name: object.kind === 'Pod' && object.metadata.generateName ? nameOf(object) : wholeNameOf(object),
-    kinds: isAlike ? t('stage.kinds', { kind: object.kind }) : t('stage.kinds.mixed'),
+    n: objectCountOf(writes),
+    kind: fact(object.kind, version),
+    name: fact(name, version),
+    kinds: phrasing(isAlike ? t('stage.kinds', { kind: object.kind }) : t('stage.kinds.mixed')),
   };
 }
 
@@ -305,11 +310,12 @@ function show(writes: Writes, hasSlots: boolean, cluster: Snapshot, t: Translate
     cluster,
   );
   const { actor, opens } = senderOf(first, t);
+  const value = fact(shown[0]?.value ?? '', versionAfter(last));
   const owner = hasSlots ? countedOwnerOf(writes, cluster) : undefined;
   const trails = trailsOf(writes, cluster, owner !== undefined && first.request.reason?.rule === 'pods');
   return {
     chapter,
-    ...caption(what, why, { actor, value: shown[0]?.value ?? '', ...objectParams(writes, t), ...params }),
+    ...caption(what, why, { actor, value, ...objectParams(writes, t), ...params }),
     subjects: keysOf(writes),
     sources: former ? [former.key] : [...sourcesOf(writes, cluster), ...(owner ? [owner.key] : [])],
     isOpen: first.isOwn && keysOf(writes).length === 1 && first.object.kind !== 'Pod',
@@ -351,7 +357,7 @@ export const remainder = (writes: Writes, isRepetition = false): Motion => ({
       chapter: 'result',
       ...caption(isRepetition ? 'repeat' : 'remainder', 'remainder', {
         ...objectParams(shown, t),
-        count: writes.length,
+        count: countOf(writes.map(({ request }) => observed(request))),
       }),
       subjects: keysOf(shown),
       fields: new Map(shown.map((write) => [write.key, stampedFields(write, cluster, t)])),
