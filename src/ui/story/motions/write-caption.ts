@@ -1,8 +1,8 @@
 /** Chooses the words for a group of writes. Any kind gets a caption, and known relations get a better reason. */
 import { lookupTable } from '../../../base/lookup.ts';
-import { jsonEqual } from '../../../kube/json/value.ts';
+import { jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
 import { isPodTerminal, isRejected } from '../../../kube/pods/pod-status.ts';
-import { claimKeysOf } from '../../../kube/pods/volumes.ts';
+import { claimKeysOf, SELECTED_NODE } from '../../../kube/pods/volumes.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import { releaseIdOf } from '../../../kube/relations/helm-releases.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
@@ -34,7 +34,13 @@ import {
 import { isSentByHelm } from './terminal.ts';
 import { waitingClaimsOf } from './waiting-claims.ts';
 import { isHook } from '../writes/hooks.ts';
-import { citedNameOf, objectCountOf, versionAfter, versionsAround } from '../writes/write-facts.ts';
+import {
+  citedNameOf,
+  lastWritesOf,
+  objectCountOf,
+  versionAfter,
+  versionsAround,
+} from '../writes/write-facts.ts';
 import { accountOf, isAbandoned, keysOf, placeOf, verbOf } from './sender.ts';
 import { programOf } from './terminal.ts';
 
@@ -198,6 +204,15 @@ const areAlike = (writes: Writes): boolean =>
 const cordonWording = (chapter: ChapterName, { value }: Field): Wording =>
   value === 'true' ? [chapter, 'cordon', 'cordon'] : [chapter, 'uncordon', 'uncordon'];
 
+/** Whether a sentence about the first object's value is true of every object. */
+const agreeOn = (writes: Writes, read: (object: KubeObject) => unknown): boolean =>
+  new Set(lastWritesOf(writes).map(({ object }) => read(object))).size === 1;
+
+function selectedNodeWording(writes: Writes): Wording {
+  const isOneNode = agreeOn(writes, ({ metadata }) => metadata.annotations?.[SELECTED_NODE]);
+  return ['storage', isOneNode ? 'selectNode' : 'update.many', 'selectNode'];
+}
+
 function mixedReason(writes: Writes): Why {
   if (writes.some(changesTemplate)) return 'update.template';
   return writes[0].isOwn ? 'update' : 'react';
@@ -214,7 +229,7 @@ function updateWording(writes: Writes, fields: readonly Field[], cluster: Snapsh
     return [chapter, field.was === undefined ? 'taint' : 'untaint', taintReason(field)];
   if (field.name === 'ownerReferences' && !write.isOwn)
     return [chapter, field.was === undefined ? 'adopt' : 'orphan', 'update.owner'];
-  if (field.name === 'selected-node') return ['storage', 'selectNode', 'selectNode'];
+  if (field.name === 'selected-node') return selectedNodeWording(writes);
   if (keysOf(writes).length === 1 && field.look === 'label') return selectorWording(write, cluster);
   const why = updateReason(writes.find(changesTemplate) ?? write, field);
   const what = isOneChange(writes, fields) ? changeOf(write) : 'update.many';
@@ -228,10 +243,13 @@ function graceReason(writes: Writes): Why {
   return programOf(write)?.command === 'kubectl delete' ? 'mark.own' : 'mark.pod';
 }
 
+const graceOf = ({ object }: Write): number => object.metadata.deletionGracePeriodSeconds ?? 0;
+
 function markWording(writes: Writes): Wording {
   const [write] = writes;
   const { kind, metadata } = write.object;
-  const seconds = fact(metadata.deletionGracePeriodSeconds ?? 0, versionAfter(write));
+  const slowest = writes.reduce((a, b) => (graceOf(b) > graceOf(a) ? b : a));
+  const seconds = fact(graceOf(slowest), versionAfter(slowest));
   if (placeOf(write.request.from) === 'scheduler') return ['schedule', 'preempt', 'preempt'];
   if (verbOf(write.request) === 'evict') return ['delete', 'evict', 'evict'];
   if (accountOf(write) === 'node-controller') return ['delete', 'evict', 'evict.taint'];
@@ -323,17 +341,18 @@ const deleteWording = (writes: Writes, cluster: Snapshot): Wording =>
 
 function statusWording(writes: Writes): Wording {
   const { kind } = writes[0].object;
+  const what = agreeOn(writes, (object) => statusField(object)?.value) ? 'status' : 'status.mixed';
   if (kind.startsWith('PersistentVolume'))
     return [
       'storage',
       writes.length > 1 && writes.every(({ object }) => statusField(object)?.value === 'Bound')
         ? 'bound'
-        : 'status',
+        : what,
       'status.volume',
     ];
   return kind === 'Job'
-    ? ['result', 'status', 'status.job']
-    : ['reconcile', 'status', kind === 'Node' ? 'status.node' : 'status'];
+    ? ['result', what, 'status.job']
+    : ['reconcile', what, kind === 'Node' ? 'status.node' : 'status'];
 }
 
 function releaseWording(write: Write, cluster: Snapshot): Wording {
@@ -356,11 +375,14 @@ function ephemeralWording(write: Write): Wording {
   return [phase === 'starting' ? 'store' : 'run', what, what, params];
 }
 
-function finishWording(pod: Pod, cluster: Snapshot): Wording {
+function finishWording(writes: Writes, cluster: Snapshot): Wording {
+  const pod = writes[0].object as Pod;
   if (exitCodeOf(pod) === 0 && isHook(cluster.ownerOf(pod)?.object ?? pod))
     return ['run', 'finish', 'helm.hook.done'];
   if (isRejected(pod)) return ['run', 'fail', 'reject'];
-  return ['run', exitCodeOf(pod) === undefined ? 'fail' : 'finish', 'finish'];
+  // Pods that succeed have a step of their own.
+  const hasOneCode = exitCodeOf(pod) !== undefined && agreeOn(writes, (one) => exitCodeOf(one as Pod));
+  return ['run', hasOneCode ? 'finish' : 'fail', 'finish'];
 }
 
 function unschedulableWording(write: Write, cluster: Snapshot): Wording {
@@ -391,7 +413,7 @@ const failWording = (write: Write): Wording =>
 
 /** `fields` are those that the first record shows. */
 export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Snapshot): Wording {
-  const [{ effect, request, object }] = writes;
+  const [{ effect, request }] = writes;
   const place = placeOf(request.from);
   if (keysOf(writes).every(isReleaseSecretKey) && isSentByHelm(writes[0]))
     return releaseWording(writes.at(-1) as Write, cluster);
@@ -414,7 +436,7 @@ export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Sna
     case 'unschedulable':
       return unschedulableWording(writes[0], cluster);
     case 'finish':
-      return finishWording(object as Pod, cluster);
+      return finishWording(writes, cluster);
     case 'unready':
       return place === 'nodes' ? ['run', effect, effect] : ['reconcile', 'unready.node', 'unready.node'];
     case 'ready':
