@@ -53,8 +53,8 @@ function shutdown(mark: Write, removal: Write): Motion {
   const pod = removal.object as Pod;
   const grace = mark.object.metadata.deletionGracePeriodSeconds ?? 0;
   const taken = waitBetween(mark, removal);
-  const seconds = taken.value < grace ? taken : fact(grace, versionAfter(mark));
-  const wasKilled = exitCodeOf(pod) === SIGKILL_EXIT_CODE && seconds.value === grace;
+  const wasKilled = exitCodeOf(pod) === SIGKILL_EXIT_CODE && taken.value >= grace;
+  const seconds = wasKilled ? fact(grace, versionAfter(mark)) : taken;
   const why = wasKilled
     ? 'killed'
     : pod.spec.containers.some(({ lifecycle }) => lifecycle?.preStop)
@@ -111,11 +111,11 @@ function quarantine(removal: Write, writes: Writes): Motion {
 /** The wait that ends with one of `writes`, if there is one. `all` are the writes of the story. */
 export function waitBefore(writes: Writes, all: readonly Write[]): Motion | undefined {
   const write = writes.at(-1) as Write;
-  const { effect, key, object, request } = write;
+  const { effect, object, request } = write;
   const earlier = (test: (one: Write) => boolean) =>
     all.findLast((one) => request.atUs - one.event.atUs > NOTICEABLE_IN_US && test(one));
   if (effect === 'remove' && request.from.startsWith('kubelet/')) {
-    const mark = earlier((one) => one.key === key && one.effect === 'mark');
+    const mark = earlier((one) => one.object.metadata.uid === object.metadata.uid && one.effect === 'mark');
     return mark && (writes.length === 1 || !isSystemObject(object)) ? shutdown(mark, write) : undefined;
   }
   const node = `nodes/${(object as Pod).spec?.nodeName}`;
