@@ -12,7 +12,7 @@ import { appOf, isWorkload } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Deployment } from '../../../kube/types/workload.ts';
 import { controllerOf } from '../../../kube/api/owner-references.ts';
-import { fact } from '../../../protocol/cited-text.ts';
+import { type Caption, fact } from '../../../protocol/cited-text.ts';
 import { stored } from '../../../protocol/evidence.ts';
 import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -36,7 +36,7 @@ import type { Motion, Shot } from '../poses/motion.ts';
 import { lastWritesOf, objectCountOf, versionAfter } from '../writes/write-facts.ts';
 import { keysOf, senderOf, writeTrail } from './sender.ts';
 import { changesTemplate } from './write-caption.ts';
-import { stampedFields } from './write.ts';
+import { stampedFields, writeMotion } from './write.ts';
 
 type Turn = 'up' | 'down' | 'ready' | 'stuck';
 
@@ -206,6 +206,23 @@ function wordingOf(
   return isOld ? ['rollout.down', why] : ['rollout.newDown', 'rollout.resize'];
 }
 
+const statusOf = ({ object }: Write): string => statusField(object)?.value ?? '';
+
+/** A round's own sentence is about new Pods with one status. Undefined if that is true of these writes. */
+function podCaptionOf(writes: Writes, cluster: Snapshot, t: Translate): Caption | undefined {
+  const [first, ...rest] = lastWritesOf(writes);
+  if (first?.object.kind !== 'Pod') return undefined;
+  const isUsual = [first, ...rest].every(
+    (write) => !isOutdated(write.object, cluster) && statusOf(write) === statusOf(first),
+  );
+  if (isUsual) return undefined;
+  const { what, why } = writeMotion([first, ...rest.filter(({ effect }) => effect === first.effect)]).show(
+    cluster,
+    t,
+  );
+  return { what, why };
+}
+
 /** Shows the rounds from `from` to the last one of `rounds`. */
 function show(change: Write, rounds: readonly Round[], from: number, cluster: Snapshot, t: Translate): Shot {
   const deployment = change.object as Deployment;
@@ -241,10 +258,8 @@ function show(change: Write, rounds: readonly Round[], from: number, cluster: Sn
     rounds.find((round) => round.turn === 'up' || round.turn === 'down')?.writes[0] ?? first,
     t,
   );
-  const [scaling] = lastWritesOf(scalings);
-  const value = scaling
-    ? fact(sizeOf(scaling.after), versionAfter(scaling))
-    : fact(statusField(first.object)?.value ?? '', versionAfter(first));
+  const [last = first] = lastWritesOf(writes);
+  const value = fact(scalings.length > 0 ? sizeOf(last.after) : statusOf(last), versionAfter(last));
   const params = { n: objectCountOf(writes), actor, value };
   const isDone = cluster
     .podsOf(deployment)
@@ -259,6 +274,7 @@ function show(change: Write, rounds: readonly Round[], from: number, cluster: Sn
   return {
     chapter: 'rollout',
     ...caption(...wordingOf(name, why, first, change, cluster), params),
+    ...(name === turn && podCaptionOf(writes, cluster, t)),
     subjects: keysOf(writes),
     sources: sets.map(({ key }) => key),
     fields,
