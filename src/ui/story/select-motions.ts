@@ -165,9 +165,8 @@ function explainer(
   // A failing probe is the point of its story, so the sandbox and the pull make room for it.
   const atNodes = (group: Writes) => {
     if (inputs) return group.includes(inputs.report) ? [inputs.motion] : [];
-    return group[0].object.metadata.uid === ownPod?.object.metadata.uid
-      ? once('startup', firstStartup(trace, group[0]).slice(hasFailingProbe ? -1 : 0))
-      : [];
+    const report = group.find(({ object }) => object.metadata.uid === ownPod?.object.metadata.uid);
+    return report ? once('startup', firstStartup(trace, report).slice(hasFailingProbe ? -1 : 0)) : [];
   };
   return (group, reached) => {
     const [first] = group;
