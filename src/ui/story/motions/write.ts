@@ -287,8 +287,8 @@ function fieldsAfter(key: string, writes: Writes, cluster: Snapshot, t: Translat
   const last = same.at(-1) as Write;
   const whole = combined(last, writes);
   const main = stampedFields(whole, cluster, t);
-  const more = (whole === last ? [] : same)
-    .flatMap((write) => stampedFields(write, cluster, t))
+  const earlier = (whole === last ? [] : same).flatMap((write) => stampedFields(write, cluster, t));
+  const more = [...new Map(earlier.map((field) => [field.name, field])).values()]
     .filter(({ name }) => main.every((field) => field.name !== name))
     .map(({ was: _was, ...field }): Field => ({ ...field, look: 'text' }));
   const type = issuesToken(last) ? [{ ...plain('type', String(last.object['type'])), isPinned: true }] : [];

@@ -6,6 +6,7 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { isRestart } from '../../cluster-model/objects/effect.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
+import { specOf } from '../poses/fields.ts';
 import { isHook } from './hooks.ts';
 
 export type Writes = readonly [Write, ...Write[]];
@@ -80,6 +81,15 @@ function earliestOf(write: Write, indexOf: GroupIndex): number {
   return Math.max(...earlier.map((key) => indexOf.get(key) ?? 0));
 }
 
+const replicasIn = (object: KubeObject | undefined): number => specOf(object).replicas ?? 0;
+
+const growthOf = ({ before, after }: Write): number =>
+  before && after ? replicasIn(after) - replicasIn(before) : 0;
+
+/** The sum of a scale-up and a scale-down would explain the effects of neither. */
+const reverses = (write: Write, group: Writes): boolean =>
+  group.some((one) => one.key === write.key && growthOf(one) * growthOf(write) < 0);
+
 export function causalGroups(writes: readonly Write[]): readonly Writes[] {
   const groups: [Write, ...Write[]][] = [];
   const indexOf: GroupIndex = new Map();
@@ -88,7 +98,8 @@ export function causalGroups(writes: readonly Write[]): readonly Writes[] {
     let index = indexOf.get(likeness) ?? -1;
     const group = groups[index];
     const isClose = write.event.atUs - (group?.at(-1)?.event.atUs ?? 0) < gapMaxOf(write);
-    if (group !== undefined && index >= earliestOf(write, indexOf) && isClose) group.push(write);
+    const fits = group !== undefined && isClose && !(write.isOwn && reverses(write, group));
+    if (fits && index >= earliestOf(write, indexOf)) group.push(write);
     else index = groups.push([write]) - 1;
     for (const key of [write, write.key, likeness]) indexOf.set(key, index);
     if (isLoss(write)) indexOf.set(lossKeyOf(write), Math.max(index, indexOf.get(lossKeyOf(write)) ?? 0));
