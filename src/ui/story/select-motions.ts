@@ -29,7 +29,7 @@ import { causalGroups, likenessOf, withJointSweeps, type Writes } from './writes
 import { passingWritesOf } from './writes/passing.ts';
 import { podLivesOf } from './writes/pod-lives.ts';
 import { Snapshot } from '../cluster-model/objects/snapshot.ts';
-import type { Write } from '../cluster-model/objects/writes.ts';
+import { isApiRequest, type Write } from '../cluster-model/objects/writes.ts';
 
 /** A longer story ends in a summary as soon as it repeats itself, and a much longer one in any case. */
 const GROUPS = { repeatsFrom: 6, usualMax: 10, max: 13 } as const;
@@ -220,13 +220,27 @@ const withPassing = (motion: Motion, passing: ReadonlyMap<Write, Write>): Motion
   ],
 });
 
+/** When the line's commands that wrote nothing tried to. Each has a step of its own between its neighbours. */
+function fruitlessAttemptsOf({ trace, action, writes }: Episode): readonly number[] {
+  const own = writes.filter(({ isOwn }) => isOwn);
+  const writers = new Set(own.map(({ request }) => request.programs?.by));
+  return trace
+    .eventsBetween(action.atUs, own.at(-1)?.request.atUs ?? action.atUs)
+    .filter(isApiRequest)
+    .filter(({ verb, programs }) => verb !== 'GET' && programs !== undefined && !writers.has(programs.by))
+    .map(({ atUs }) => atUs);
+}
+
 export function selectMotions(episode: Episode): readonly Motion[] {
   const { trace, writes, untilUs } = episode;
   const rollout = rolloutMotions(writes);
   const rolledOut = new Set(rollout.flatMap((motion) => motion.writes));
   const passing = passingWritesOf(writes.filter((write) => !rolledOut.has(write)));
   const groups = withJointSweeps(
-    causalGroups(writes.filter((write) => !rolledOut.has(write) && !passing.has(write))),
+    causalGroups(
+      writes.filter((write) => !rolledOut.has(write) && !passing.has(write)),
+      fruitlessAttemptsOf(episode),
+    ),
   );
   const count = shownCountOf(groups);
   const shown = groups.filter(

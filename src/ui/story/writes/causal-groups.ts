@@ -90,7 +90,10 @@ const growthOf = ({ before, after }: Write): number =>
 const reverses = (write: Write, group: Writes): boolean =>
   group.some((one) => one.key === write.key && growthOf(one) * growthOf(write) < 0);
 
-export function causalGroups(writes: readonly Write[]): readonly Writes[] {
+/** No group of the user's own writes spans one of `breaksUs`. */
+export function causalGroups(writes: readonly Write[], breaksUs: readonly number[]): readonly Writes[] {
+  const isApart = (write: Write, group: Writes) =>
+    reverses(write, group) || breaksUs.some((us) => group[0].request.atUs < us && us < write.request.atUs);
   const groups: [Write, ...Write[]][] = [];
   const indexOf: GroupIndex = new Map();
   for (const write of writes) {
@@ -98,7 +101,7 @@ export function causalGroups(writes: readonly Write[]): readonly Writes[] {
     let index = indexOf.get(likeness) ?? -1;
     const group = groups[index];
     const isClose = write.event.atUs - (group?.at(-1)?.event.atUs ?? 0) < gapMaxOf(write);
-    const fits = group !== undefined && isClose && !(write.isOwn && reverses(write, group));
+    const fits = group !== undefined && isClose && !(write.isOwn && isApart(write, group));
     if (fits && index >= earliestOf(write, indexOf)) group.push(write);
     else index = groups.push([write]) - 1;
     for (const key of [write, write.key, likeness]) indexOf.set(key, index);
