@@ -1,5 +1,5 @@
 /** Story steps: the captioned moments of a story, and the interface that supplies them. */
-import type { Caption } from '../../protocol/cited-text.ts';
+import type { Caption, CitedText } from '../../protocol/cited-text.ts';
 import type { EventId } from '../../protocol/ids.ts';
 import type { Text } from '../../protocol/text.ts';
 import { countUpTo } from '../trace/sorted-index.ts';
@@ -39,6 +39,8 @@ export interface NarratedStep extends BaseStep {
   readonly root: EventId;
   /** Objects and commands whose diagnosis takes precedence over this caption. See diagnosed-caption.ts. */
   readonly concerns?: readonly string[];
+  /** For the caption's variables that do not come from its event or its subject. */
+  readonly sources?: CitedText['sources'];
 }
 
 /** A step in the replay of a command or a fault. */

@@ -34,7 +34,10 @@ const nameOf = ({ what }: StoryStep): string => what.code.split('.')[2] ?? '';
 export function narratedCaptionOf(trace: TraceWindow, step: NarratedStep): Caption {
   const { what, why, root, event, subject, standUs } = step;
   const evidence = allOf(observed(root, event), ...(subject ? [evidenceAt(trace, subject, standUs)] : []));
-  const cite = ({ code, params }: Text) => citedText(code, factsOf(params, evidence));
+  const cite = ({ code, params }: Text) => {
+    const text = citedText(code, factsOf(params, evidence));
+    return { ...text, sources: { ...text.sources, ...step.sources } };
+  };
   return { what: cite(what), why: cite(why) };
 }
 

@@ -1,4 +1,5 @@
 /** The narrator's context, and the functions with which its rules add story steps. */
+import type { CitedText } from '../../../protocol/cited-text.ts';
 import type { EventId } from '../../../protocol/ids.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { HopEvent, PhaseEvent, TraceEvent } from '../../../protocol/trace.ts';
@@ -35,6 +36,7 @@ export interface StepDraft {
   /** Words of its own for the second sentence alone. */
   readonly why?: string;
   readonly params?: Params;
+  readonly sources?: CitedText['sources'];
   readonly lights: readonly string[];
   /** For a form of the scene, such as `packet:dnat`. */
   readonly direction?: Direction;
@@ -282,6 +284,7 @@ function add(
     subject: said.subject,
     root: run.root,
     ...(said.concerns && { concerns: said.concerns }),
+    ...(said.sources && { sources: said.sources }),
     ...said.direction,
   });
   return true;

@@ -1,4 +1,7 @@
 /** Narrates the first request that a command in a Pod sends, once its outcome is known. */
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { followQuery } from '../../trace/traffic/dns-queries.ts';
+import { allOf, type Evidence, observed, stateOf } from '../../../protocol/evidence.ts';
 import type { HopEvent, LogEvent } from '../../../protocol/trace.ts';
 import {
   addressOf,
@@ -45,6 +48,12 @@ function stepsOf(connection: Connection): readonly (readonly [part: string, text
   return [...rules, onward, ...(outcome === 'answered' ? [reply] : [])];
 }
 
+/** The reply, and the state of the server that has logged its records. */
+function lookupEvidenceOf(trace: TraceWindow, query: HopEvent, us: number): Evidence {
+  const { reply, server } = followQuery(trace, query, us);
+  return allOf(observed(query, reply), ...(server === '' ? [] : [stateOf(server, us)]));
+}
+
 function narrateRequest(telling: NarrationContext, run: StoryRun, first: HopEvent, atUs: number): void {
   const { trace } = telling;
   run.said.add(TOLD);
@@ -54,12 +63,22 @@ function narrateRequest(telling: NarrationContext, run: StoryRun, first: HopEven
   const address = query ? dnsAnswerOf(trace, connectionOf(trace, query, atUs)) : '';
   const names = { client: nameOf(client), server: nameOf(server), name: query?.label.slice(0, -1) ?? '' };
   const params = { ...names, node, serverNode, destination, newDestination, address };
+  const onward = allOf(observed(first, ...connection.onward), stateOf(first.to, atUs));
+  const sources = {
+    name: observed(query ?? first),
+    address: query && lookupEvidenceOf(trace, query, atUs),
+    server: onward,
+    serverNode: onward,
+    destination: onward,
+    newDestination: onward,
+  };
   const say = (part: string, text: string) =>
     narrate(telling, run, {
       moment: 'packet',
       name: `packet-${text}`,
       text: `packet-${text}`,
       params,
+      sources,
       lights: [client],
       direction: showForm('packet', part),
       subject: '',
