@@ -1,6 +1,7 @@
 /** Gives a replay's step a form or the time strip, where that shows its point better than a motion. */
 import { controllerOf } from '../../kube/api/owner-references.ts';
 import type { Pod } from '../../kube/types/pod.ts';
+import { citedText } from '../../protocol/cited-text.ts';
 import type { Translate } from '../kit/i18n.ts';
 import { type Direction, showForm, showTimeStrip } from '../narration/direction.ts';
 import type { ReplayStep } from '../narration/story-step.ts';
@@ -69,7 +70,7 @@ export function withForms(
     if (direction === undefined) return step;
     // The Pod form has neither a kubelet nor its report.
     const isInside = direction.form?.name === 'pod' && step.why.code === 'stage.ready.why';
-    const why = isInside ? { code: 'stage.ready.shared.why' } : step.why;
+    const why = isInside ? citedText('stage.ready.shared.why') : step.why;
     return redrawn({ ...step, why }, direction, steps[i - 1]);
   });
 }

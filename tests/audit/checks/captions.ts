@@ -1,7 +1,7 @@
 /** Each name and number in a caption occurs in what its variable cites, or is a count or a duration of that. */
 import type { Evidence } from '../../../src/protocol/evidence.ts';
 import type { TraceEvent } from '../../../src/protocol/trace.ts';
-import { sourcesOf } from './history.ts';
+import { objectsIn, sourcesOf } from './history.ts';
 import type { Problem } from './input.ts';
 import { type Check, occursIn, type Picture } from './picture.ts';
 
@@ -92,10 +92,24 @@ function isDuration(text: string, evidence: Evidence, picture: Picture): boolean
   );
 }
 
+/** The ready or succeeded Pods that the cited workloads report together, and the cited Pods. */
+function podTallyOf(evidence: Evidence, { history }: Picture): number {
+  return objectsIn(evidence).reduce((sum, source) => {
+    const { kind, status } = history.version(source)?.object ?? {};
+    const {
+      readyReplicas,
+      numberReady,
+      succeeded = 0,
+    } = (status ?? {}) as Record<string, number | undefined>;
+    return sum + (kind === 'Pod' ? 1 : (readyReplicas ?? numberReady ?? succeeded));
+  }, 0);
+}
+
 function hasNumber(text: string, evidence: Evidence, picture: Picture): boolean {
   const value = Number(text);
   if (evidence.kind === 'count') return evidence.of.length === value;
   if (countsIn(evidence).includes(value)) return true;
+  if (evidence.kind === 'all' && value > 0 && podTallyOf(evidence, picture) === value) return true;
   // CPUs are stored in thousandths, durations in microseconds, and percentages as shares.
   const stored = [value, value / 100, value * 1000, value * 1_000_000].map((one) =>
     String(Math.round(one * 1000) / 1000),

@@ -1,4 +1,6 @@
 /** Who acted on a command's write, for the second line of its Outcome's caption. */
+import { type Fact, fact } from '../../../protocol/cited-text.ts';
+import { allOf, observedAll } from '../../../protocol/evidence.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Path, Stage } from './path.ts';
 import { isPod } from './result.ts';
@@ -31,8 +33,13 @@ function sentenceOf(
     : '';
 }
 
-/** One sentence for each component on the path. Empty if there are too many, or one has no sentence. */
-export function chainTextOf({ stages: [, ...stages] }: Path, t: Translate): string {
+/** One sentence for each component on the path. Undefined if there are too many, or one has no sentence. */
+export function chainTextOf({ stages: [, ...stages] }: Path, t: Translate): Fact<string> | undefined {
   const all = stages.map((stage) => sentenceOf(stage, t));
-  return all.length > STAGES_MAX || all.includes('') ? '' : all.join(t.locale === 'en' ? ' ' : '');
+  const [first, ...rest] = stages.flatMap(
+    ({ evidence, hops }) =>
+      evidence ?? observedAll(hops.flatMap(({ kind, messages }) => (kind === 'local' ? messages : []))) ?? [],
+  );
+  if (first === undefined || all.length > STAGES_MAX || all.includes('')) return undefined;
+  return fact(all.join(t.locale === 'en' ? ' ' : ''), allOf(first, ...rest));
 }

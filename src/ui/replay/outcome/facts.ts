@@ -4,21 +4,24 @@ import type { KubeObject } from '../../../kube/json/value.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Role, RoleBinding } from '../../../kube/types/rbac.ts';
+import { countOf, factsOf as citedValuesOf, valuesOf, type Variables } from '../../../protocol/cited-text.ts';
+import { stored } from '../../../protocol/evidence.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { aliasOf } from '../../story/poses/fields.ts';
 import { subresourceOfLabel } from '../../trace/hop-path.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
-import { titleOf } from '../parts/title.ts';
 import {
   accountOf,
   distinct,
   emptiedServicesOf,
   endpointCountOf,
+  finalEvidenceOf,
   hasSelector,
   isDeletion,
   isPod,
+  isSame,
   keptPodsOf,
   latestOf,
   orphansOf,
@@ -26,6 +29,7 @@ import {
   remainingClaimsOf,
   type Result,
   uidOf,
+  variablesOf,
   WORKLOAD,
 } from './result.ts';
 
@@ -62,15 +66,22 @@ type Name =
 export interface Fact {
   readonly name: Name;
   readonly about: readonly KeyedObject[];
+  /** Of its sentence in the verdict. */
   readonly params: NonNullable<Text['params']>;
+  /** Those of them that its caption shows too. */
+  readonly variables: Variables;
 }
 
-function fact(name: Name, about: readonly KeyedObject[], { t }: Result, more: Fact['params'] = {}): Fact[] {
-  const [first] = about;
-  if (first === undefined) return [];
-  const { kind } = first.object;
-  const kinds = pluralOf(about.every(({ object }) => object.kind === kind) ? kind : undefined, t);
-  return [{ name, about, params: { n: about.length, kind, kinds, name: titleOf(first.object), ...more } }];
+function fact(
+  name: Name,
+  about: readonly KeyedObject[],
+  result: Result,
+  more: Fact['params'] = {},
+  cited: Variables = {},
+): Fact[] {
+  if (about.length === 0) return [];
+  const variables = { ...variablesOf(about, result), ...cited };
+  return [{ name, about, variables, params: { ...valuesOf(variables), ...more } }];
 }
 
 const sum = (all: readonly KeyedObject[], count: (object: KubeObject) => number | undefined): number =>
@@ -133,13 +144,14 @@ function deletionFacts(result: Result): readonly Fact[] {
   const isSuperseded = (one: Write) =>
     name !== 'replaced' && name !== 'evicted' && cluster.index.get(one.key) !== undefined;
   const superseded = (old ?? []).filter(isSuperseded);
-  const others = gone.length - asked.length;
+  const others = superseded.length > 0 ? [] : gone.filter((one) => !asked.some((own) => isSame(own, one)));
   return [
     ...fact(
       name,
       (old ?? []).filter((one) => !isSuperseded(one)),
       result,
-      { others: superseded.length > 0 ? 0 : others, pods },
+      { pods },
+      { others: countOf(others.map((one) => finalEvidenceOf(one, result))) },
     ),
     ...fact('superseded', superseded, result),
     ...fact('temporary', temporary ?? [], result),
@@ -189,15 +201,9 @@ function accessFacts(own: readonly Write[], result: Result): readonly Fact[] {
       [verbs, resources, apiGroups].every((list) => list?.includes('*')),
     );
     const { namespace = '' } = metadata;
-    return fact('granted', [write], result, {
-      kind: subject.kind,
-      name: subject.name,
-      roleKind: roleRef.kind,
-      role: roleRef.name,
-      namespace,
-      all: Number(isAll === true),
-      scoped: Number(namespace !== ''),
-    });
+    const scope = { namespace, all: Number(isAll === true), scoped: Number(namespace !== '') };
+    const grant = { kind: subject.kind, name: subject.name, roleKind: roleRef.kind, role: roleRef.name };
+    return fact('granted', [write], result, scope, citedValuesOf(grant, stored(write.key, write.object)));
   });
   const tokens = created.filter((one) => accountOf(latestOf(one, result.cluster)) !== undefined);
   return [...grants.slice(0, 1), ...fact('token', tokens, result)];

@@ -1,6 +1,7 @@
 /** The last step of a command that writes: its whole path on one picture, with a verdict. */
 import { memoizeRecent } from '../../../base/collections/memo.ts';
-import { counted, type Evidence } from '../../../protocol/evidence.ts';
+import { type Caption, fact } from '../../../protocol/cited-text.ts';
+import { observed } from '../../../protocol/evidence.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { isApiRequest, nearestCause, type Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -27,7 +28,7 @@ import { chainTextOf } from './chain-text.ts';
 import { drawDownward } from './downward.ts';
 import { type Path, pathOf } from './path.ts';
 import { type Conclusion, type Outcome, overflow, verdictBox } from './pieces.ts';
-import { distinct, finalEvidenceOf, isDeletion, isSlice, latestOf } from './result.ts';
+import { distinct, finalEvidenceOf, isDeletion, isPod, isSlice } from './result.ts';
 import { isStepwise } from './revisions.ts';
 import { slotsOf } from './slots.ts';
 import { sentences, type Verdict, verdictOf } from './verdict.ts';
@@ -121,27 +122,19 @@ function diagnosed(outcome: Conclusion): Conclusion | undefined {
   };
 }
 
-function captionOf(outcome: Conclusion): ReturnType<typeof caption> {
-  const { verdict, path, t } = outcome;
-  const [what, why, params] = verdict.caption;
-  const chain = why === 'outcome.path' || why === 'outcome.alone' ? chainTextOf(path, t) : '';
-  const client = path.stages[0]?.names[0] ?? '';
-  const told = chain === '' ? why : 'outcome.chain';
+function captionOf(outcome: Conclusion): Caption {
+  const { verdict, path, writes, t } = outcome;
+  const [what, why, variables] = verdict.caption;
+  const chain = why === 'outcome.path' || why === 'outcome.alone' ? chainTextOf(path, t) : undefined;
+  const client = fact(path.stages[0]?.names[0] ?? '', observed(writes[0].request));
+  if (path.isRolling) {
+    const pods = distinct(writes.filter(isPod)).map((pod) => finalEvidenceOf(pod, outcome));
+    const result = fact(t('replay.outcome.result.rolling'), { kind: 'all', of: pods });
+    return caption(what, 'outcome.rolling', { ...variables, client, result });
+  }
+  const told = chain ? 'outcome.chain' : why;
   const own = why === 'outcome.path' && isStepwise(outcome) ? 'outcome.stepwise' : told;
-  return path.isRolling
-    ? caption(what, 'outcome.rolling', { ...params, client, result: t('replay.outcome.result.rolling') })
-    : caption(what, own, { ...params, client, chain });
-}
-
-/** A caption counts the records of the command and of each stage, and the dependents that have gone. */
-function captionEvidenceOf(outcome: Conclusion): readonly Evidence[] {
-  const { writes, cluster, verdict, path } = outcome;
-  const own = distinct(writes.filter(({ isOwn }) => isOwn));
-  const dependents = distinct(writes).filter((one) => !own.includes(one) && !latestOf(one, cluster));
-  const records = [own, dependents]
-    .filter(({ length }) => length > 0)
-    .map((some) => counted(some.map((one) => ({ evidence: finalEvidenceOf(one, outcome) }))));
-  return [verdict.evidence, ...records, ...path.stages.flatMap(({ evidence }) => evidence ?? [])];
+  return caption(what, own, { ...variables, client, ...(chain && { chain }) });
 }
 
 const outcomeOf = (conclusion: Conclusion): Outcome =>
@@ -199,7 +192,6 @@ export function outcomeStep(
     atUs: standUs - MOTION_IN_US,
     standUs,
     event: 0,
-    evidence: captionEvidenceOf(outcome),
     lights: [subject],
     subjects: [],
     subject,

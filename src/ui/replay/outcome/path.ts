@@ -3,8 +3,9 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { countOf, type Fact, fact, valuesOf } from '../../../protocol/cited-text.ts';
 import { causesFirst } from './causal-order.ts';
-import { allOf, type Evidence, observed, observedAll } from '../../../protocol/evidence.ts';
+import { allOf, type Cited, type Evidence, observed, observedAll } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import { hasNewImage, readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
@@ -181,48 +182,64 @@ function watchHops(
     : [];
 }
 
+const countOfRequests = (records: readonly Write[]): Fact<number> =>
+  countOf(records.map(({ request }) => observed(request)));
+
+const evidenceOfAll = (facts: readonly Cited[]): Evidence =>
+  allOf(...(facts.map(({ evidence }) => evidence) as [Evidence, ...Evidence[]]));
+
 /** Such as "2 PVCs and 2 Pods". */
-function countedOf(records: readonly Write[], t: Translate): string {
+function countedOf(records: readonly Write[], t: Translate): Fact<string> {
   const kinds = [...groupBy(records, ({ object }) => shortKindOf(object.kind))];
   const counted = (kind: string | undefined, n: number) =>
     t('replay.outcome.counted', { n, kind: kind ?? '', kinds: pluralOf(kind, t) });
   const [first = '', second] = kinds.map(([kind, { length }]) => counted(kind, length));
-  if (kinds.length > 2) return counted(undefined, records.length);
-  return second === undefined ? first : t('replay.outcome.and', { first, second });
+  if (kinds.length > 2) return fact(counted(undefined, records.length), countOfRequests(records).evidence);
+  return fact(
+    second === undefined ? first : t('replay.outcome.and', { first, second }),
+    evidenceOfAll(kinds.map(([, some]) => countOfRequests(some))),
+  );
 }
 
 /** Such as "deletes 2 Pods and creates 1 Pod". `by` counts the components. */
-function deedsOf(records: readonly Write[], by: number, t: Translate): string {
+function deedsOf(records: readonly Write[], by: number, t: Translate): Fact<string> {
   const deeds = groupBy(records, (one) => (isDeletion(one) ? 'delete' : one.before ? 'update' : 'create'));
-  const all = [...deeds].map(([deed, some]) =>
-    t(`replay.outcome.does.${deed}`, { by, records: countedOf(some, t) }),
-  );
+  const counts = [...deeds].map(([deed, some]) => ({ deed, ...countedOf(some, t) }) as const);
+  const all = counts.map(({ deed, value }) => t(`replay.outcome.does.${deed}`, { by, records: value }));
   const [first, second] = [all.slice(0, -1).join(t('replay.outcome.comma')), all.at(-1) ?? ''];
-  return first === '' ? second : t('replay.outcome.both', { first, second });
+  return fact(first === '' ? second : t('replay.outcome.both', { first, second }), evidenceOfAll(counts));
 }
 
-function noteOf(writes: Writes, t: Translate): string {
+function noteOf(writes: Writes, t: Translate): Fact<string> {
   const [{ effect, trigger, request }] = writes;
   const [records, by] = [recordsOf(writes), unique(writes.map((one) => actorOf(one, t)[1])).length];
-  const unplaced = records.filter((one) => one.effect === 'unschedulable').length;
-  if (unplaced > 0) return t('replay.outcome.does.unschedulable', { n: unplaced });
+  const unplaced = countOfRequests(records.filter((one) => one.effect === 'unschedulable'));
+  if (unplaced.value > 0)
+    return fact(t('replay.outcome.does.unschedulable', { n: unplaced.value }), unplaced.evidence);
+  const sent = observed(request, ...writes.map((one) => one.request));
   const bound = records.filter((one) => one.effect === 'bind').length;
   if (bound > 0)
-    return t(`replay.outcome.does.${records.some(isDeletion) ? 'preempt' : 'bind'}`, { n: bound });
+    return fact(
+      t(`replay.outcome.does.${records.some(isDeletion) ? 'preempt' : 'bind'}`, { n: bound }),
+      sent,
+    );
   if (records.every((one) => one.effect === 'endpoints'))
-    return t(`replay.outcome.does.${writes.every(losesEndpoints) ? 'unlist' : 'endpoints'}`);
+    return fact(t(`replay.outcome.does.${writes.every(losesEndpoints) ? 'unlist' : 'endpoints'}`), sent);
   if (records.every((one) => one.effect === 'remove' && one.request.verb !== 'DELETE'))
-    return t('replay.outcome.does.finalize', { by });
+    return fact(t('replay.outcome.does.finalize', { by }), sent);
   if (records.every((one) => one.effect === 'status' && statusField(one.object)?.value === 'Bound'))
-    return t('replay.outcome.does.claims');
-  if (records.every((one) => one.effect === 'status')) return t('replay.outcome.does.status');
+    return fact(t('replay.outcome.does.claims'), sent);
+  if (records.every((one) => one.effect === 'status')) return fact(t('replay.outcome.does.status'), sent);
   const counted = countedOf(records, t);
   const isScaling = ({ before, after }: Write) => specOf(before).replicas !== specOf(after).replicas;
   if (records.some((one) => one.effect === 'update') && records.every(isScaling))
-    return t('replay.outcome.does.scale', { by, records: counted });
+    return fact(t('replay.outcome.does.scale', { by, records: counted.value }), counted.evidence);
   const waitInUs = request.atUs - (trigger ?? request).atUs;
   if (records.length === 1 && effect === 'create' && waitInUs > NOTICEABLE_IN_US)
-    return t('replay.outcome.does.later', { records: counted, seconds: Math.round(waitInUs / 1_000_000) });
+    return fact(
+      t('replay.outcome.does.later', { records: counted.value, seconds: Math.round(waitInUs / 1_000_000) }),
+      allOf(counted.evidence, observed(request, trigger)),
+    );
   return deedsOf(records, by, t);
 }
 
@@ -241,8 +258,12 @@ function rolesOf(
 ): Pick<Stage, 'names' | 'note' | 'notes' | 'evidence'> {
   const byName = groupBy(writes, (write) => actorOf(write, t)[1]);
   const notes = [...byName.values()].map((own) => noteOf(own as unknown as Writes, t));
-  const evidence = observedAll(writes.map(({ request }) => request));
-  return { names: [...byName.keys()], note: noteOf(writes as Writes, t), notes, evidence };
+  return {
+    names: [...byName.keys()],
+    note: noteOf(writes as Writes, t).value,
+    notes: notes.map(({ value }) => value),
+    evidence: evidenceOfAll(notes),
+  };
 }
 
 /** Of a stage that succeeds for some Pods, or that starts some and stops others, the line shows that part. */
@@ -329,7 +350,7 @@ function rulesOf(
     ...(port?.nodePort ? [t('replay.outcome.nodePort', { port: String(port.nodePort) })] : []),
   ];
   return {
-    from: services.length > 1 ? [countedOf(services, t)] : addresses,
+    from: services.length > 1 ? [countedOf(services, t).value] : addresses,
     to: t('replay.outcome.counted', { n, kind: 'Pod', kinds: pluralOf('Pod', t) }),
     colour: colourOf(services, result),
     isRemoved: after === undefined,
@@ -533,10 +554,12 @@ function withRetirement(stage: Stage, retired: readonly Write[], result: Result)
   const parts = groupBy(last?.writes ?? [], (one) => uids.has(uidOf(one)));
   const [early, late] = [parts.get(false), parts.get(true)] as (Writes | undefined)[];
   if (place !== 'controllers' || !last || !early || !late) return stage;
-  const params = { first: noteOf(early, t), n: distinct(late).length };
+  const first = noteOf(early, t);
+  const n = countOfRequests(distinct(late));
   return {
     ...stage,
-    note: t(`replay.outcome.does.${isPod(late[0]) ? 'retire' : 'shrink'}`, params),
+    note: t(`replay.outcome.does.${isPod(late[0]) ? 'retire' : 'shrink'}`, valuesOf({ first, n })),
+    evidence: evidenceOfAll([first, n]),
     hops: hops.with(-1, writeHop(early, last.slot, result)),
   };
 }

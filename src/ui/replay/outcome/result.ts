@@ -4,6 +4,7 @@ import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { countOf, fact, phrasing, type Variables } from '../../../protocol/cited-text.ts';
 import { deleted, type Evidence, stored } from '../../../protocol/evidence.ts';
 import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
@@ -15,6 +16,7 @@ import { endpointsOf, specOf } from '../../story/poses/fields.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Command } from '../command/command.ts';
+import { titleOf } from '../parts/title.ts';
 
 export interface Result {
   readonly cluster: Snapshot;
@@ -66,6 +68,20 @@ export function finalEvidenceOf(record: KeyedObject, { cluster, writes }: Result
   const latest = latestOf(record, cluster);
   if (latest) return stored(record.key, latest);
   return deleted(record.key, (writes.findLast((one) => uidOf(one) === uidOf(record)) ?? record).object);
+}
+
+/** The variables of "Pod web" or "3 Pods". */
+export function variablesOf(records: readonly KeyedObject[], result: Result): Variables {
+  const first = records[0] as KeyedObject;
+  const { kind } = first.object;
+  const evidence = finalEvidenceOf(first, result);
+  const isAlike = records.every(({ object }) => object.kind === kind);
+  return {
+    n: countOf(records.map((one) => finalEvidenceOf(one, result))),
+    kind: fact(kind, evidence),
+    kinds: phrasing(pluralOf(isAlike ? kind : undefined, result.t)),
+    name: fact(titleOf(first.object), evidence),
+  };
 }
 
 export const containersOf = ({ status }: Pod) => [

@@ -5,8 +5,14 @@ import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Ingress } from '../../../kube/types/network.ts';
-import { type Cited, type Evidence, observedAll } from '../../../protocol/evidence.ts';
-import type { Text } from '../../../protocol/text.ts';
+import {
+  countOf,
+  fact,
+  factsOf as citedValuesOf,
+  phrasing,
+  type Variables,
+} from '../../../protocol/cited-text.ts';
+import { type Cited, type Evidence, observedAll, stored } from '../../../protocol/evidence.ts';
 import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.ts';
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
@@ -38,7 +44,7 @@ import {
   subjectsOf,
   WORKLOAD,
 } from './result.ts';
-import { deedOf } from './deed.ts';
+import { deedOf, isResult, resultOf } from './deed.ts';
 
 export type VerdictKind = 'succeeded' | 'failed' | 'waiting' | 'ongoing';
 
@@ -52,7 +58,7 @@ export interface Verdict extends Cited {
   readonly headline: string;
   /** Further facts, or what the API says about the cause. The diagnosis takes its place. */
   readonly message: string;
-  readonly caption: readonly [what: Named<'what'>, why: Named<'why'>, params: Text['params']];
+  readonly caption: readonly [what: Named<'what'>, why: Named<'why'>, variables: Variables];
   /** The subjects whose diagnosis explains it. */
   readonly concerns: readonly string[];
   /** The one of them that has a diagnosis. */
@@ -113,11 +119,6 @@ const EXPLAINED = [
   'denied',
   'orphaned',
 ] as const;
-
-const RESULTS = ['ready', 'running', 'empty', 'complete', 'exited', 'serving', 'bound'] as const;
-
-const isResult = (name: Fact['name']): name is (typeof RESULTS)[number] =>
-  RESULTS.some((one) => one === name);
 
 /** An error that comes later than this after the last write is one that the client waited for. */
 const PROMPT_IN_US = 500_000;
@@ -251,18 +252,14 @@ function troubled(
 ): Judgement {
   const [[trouble], { t }] = [all, result];
   const { name, object, reason } = trouble;
-  const params = {
-    kind: object.kind,
-    name: titleOf(object),
-    reason,
-    n: name === 'restarted' ? newRestartsOf(trouble, result) : 0,
-  };
+  const params = { kind: object.kind, name: titleOf(object), reason };
+  const n = name === 'restarted' ? newRestartsOf(trouble, result) : 0;
   const found = object.kind === 'Pod' ? causeOf(trouble, result) : undefined;
   // One container may wait for its probe while another has failed.
   const cause = found?.name === 'unready' && TROUBLES[name] === 'failed' ? undefined : found;
   const standIn = cause?.standIn;
   const topic = cause && cause.name !== 'unready' ? (`cause.${cause.name}` as const) : name;
-  const headline = t(`replay.outcome.is.${standIn ? 'standIn' : name}`, params);
+  const headline = t(`replay.outcome.is.${standIn ? 'standIn' : name}`, { ...params, n });
   return {
     kind: standIn ? 'waiting' : TROUBLES[name],
     headline: sentences([headline, ...extentOf(all, subjects, result)], t),
@@ -272,7 +269,7 @@ function troubled(
     caption: [
       `outcome.${topic}`,
       topic === 'unready' ? unreadyWhyOf(trouble, result) : `outcome.${topic}`,
-      params,
+      citedValuesOf(params, stored(trouble.key, object)),
     ],
     concerns: all.map(({ key }) => key),
     trouble,
@@ -303,8 +300,8 @@ function explanationOf(facts: readonly Fact[], { writes, cluster }: Result): Nam
 }
 
 /** A fact about health is the result of what the command did. Any other fact is a sentence of its own. */
-function titleOfFacts(facts: readonly Fact[], result: Result): readonly [Named<'what'>, Text['params']] {
-  const [{ t }, { name = 'stored', params = {} }] = [result, facts[0] ?? {}];
+function titleOfFacts(facts: readonly Fact[], result: Result): readonly [Named<'what'>, Variables] {
+  const { name = 'stored', variables = {} } = facts[0] ?? {};
   const [what, own] = deedOf(result);
   if (
     name === 'stored' ||
@@ -313,10 +310,9 @@ function titleOfFacts(facts: readonly Fact[], result: Result): readonly [Named<'
     name === 'derived' ||
     name === 'superseded'
   )
-    return [what, { ...own, result: '' }];
-  if (!isResult(name)) return [`outcome.${name}`, params];
-  const services = facts.find((one) => one.name === 'serving')?.about.length ?? 0;
-  return [what, { ...own, result: t(`replay.outcome.result.${name}`, { ...params, services }) }];
+    return [what, { ...own, result: phrasing('') }];
+  if (!isResult(name)) return [`outcome.${name}`, variables];
+  return [what, { ...own, ...resultOf(name, facts, result) }];
 }
 
 function succeeded(subjects: readonly KeyedObject[], result: Result): Judgement {
@@ -326,14 +322,14 @@ function succeeded(subjects: readonly KeyedObject[], result: Result): Judgement 
   const caveat = skipped ? t('replay.outcome.notRun', { container: skipped.name }) : '';
   const [headline = '', ...rest] = facts.map(({ name, params }) => t(`replay.outcome.is.${name}`, params));
   const own = distinct(writes.filter(({ isOwn }) => isOwn));
-  const [what, params] = titleOfFacts(facts, result);
+  const [what, variables] = titleOfFacts(facts, result);
   return {
     kind: 'succeeded',
     headline,
     message: sentences([caveat, ...rest], t).trim(),
     caveat,
     hasStandIn,
-    caption: [what, explanationOf(facts, result), params],
+    caption: [what, explanationOf(facts, result), variables],
     // An object can be stored and still be useless, like an Ingress without a controller.
     concerns: own.flatMap(({ effect, key }) => (effect === 'create' ? key : [])),
   };
@@ -341,11 +337,11 @@ function succeeded(subjects: readonly KeyedObject[], result: Result): Judgement 
 
 function refused(refusal: Refusal, { prompt }: Command, t: Translate): Judgement {
   const { code, message, objects } = refusal;
-  const n = objects.filter(({ isSent }) => isSent === code > 0).length;
+  const n = countOf(objects.filter(({ isSent }) => isSent === code > 0).map(({ evidence }) => evidence));
   const name = code > 0 ? 'rejected' : objects.length > 0 ? 'unknown' : 'error';
   return {
     kind: 'failed',
-    headline: t(`replay.outcome.is.${name}`, { code: String(code), n }),
+    headline: t(`replay.outcome.is.${name}`, { code: String(code), n: n.value }),
     message,
     caption: [`outcome.${name}`, 'outcome.rejected', { n }],
     concerns: [`commands/${prompt.id}`],
@@ -367,7 +363,7 @@ function ephemeralVerdict({ writes, cluster, t }: Result): Judgement | undefined
     kind,
     headline: t(`replay.outcome.is.ephemeral.${phase}`, params),
     message,
-    caption: [`outcome.${name}`, `outcome.${name}`, params],
+    caption: [`outcome.${name}`, `outcome.${name}`, { name: fact(params.name, stored(key, object)) }],
     concerns: kind === 'succeeded' ? [] : [key],
     ...(kind !== 'succeeded' && {
       trouble: { key, object, reason, name: kind === 'failed' ? 'failing' : 'ongoing' },

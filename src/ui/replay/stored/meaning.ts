@@ -3,6 +3,15 @@ import { conditionsOfType, type SigningRequest } from '../../../kube/api/signing
 import { stringIn } from '../../../kube/relations/fields.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 
+import {
+  type Caption,
+  countOf,
+  fact,
+  factsOf,
+  phrasing,
+  valuesOf,
+  type Variables,
+} from '../../../protocol/cited-text.ts';
 import { type Cited, type Evidence, stored } from '../../../protocol/evidence.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
@@ -21,6 +30,7 @@ import {
   referrersOf,
   type Scene,
   targetsOf,
+  versionOf,
 } from './links.ts';
 import { deliveryOf, readerInferenceOf } from './reader-evidence.ts';
 import { type Focus, SIDES } from './sides.ts';
@@ -36,36 +46,47 @@ export interface Reader extends Cited {
   readonly delivery: Evidence | undefined;
 }
 
-export interface Meaning {
+export interface Meaning extends Caption {
   readonly subject: Card;
   /** The arrows lead from left to right. */
   readonly left: readonly CitedLink[];
   readonly right: readonly CitedLink[];
   readonly reader: Reader | undefined;
-  readonly what: Text;
-  readonly why: Text;
 }
 
 /** Their links already show their values, apart from these. */
 const LINKED = /^(?:binding|ingress|webhook|token)$/;
 const TELLING = /^(?:failurePolicy|type|token)$/;
 
-export const paramsOf = (writes: readonly KeyedObject[], { t }: Scene) => {
-  const { kind, metadata } = (writes[0] as KeyedObject).object;
-  const kinds = pluralOf(writes.every(({ object }) => object.kind === kind) ? kind : undefined, t);
-  return { n: writes.length, kind, kinds, name: metadata.name ?? '', namespace: metadata.namespace ?? '' };
-};
+export function paramsOf(writes: readonly KeyedObject[], scene: Scene): Variables {
+  const first = writes[0] as KeyedObject;
+  const { kind, metadata } = first.object;
+  const { name = '', namespace = '' } = metadata;
+  return {
+    n: countOf(writes.map((write) => versionOf(write, scene))),
+    kinds: phrasing(pluralOf(writes.every(({ object }) => object.kind === kind) ? kind : undefined, scene.t)),
+    ...factsOf({ kind, name, namespace }, versionOf(first, scene)),
+  };
+}
 
-function detailsOf(write: Write, { t }: Scene) {
+function detailsOf(write: Write, scene: Scene): Variables {
+  const { key, before, object } = write;
   const changes = labelChangesOf(write);
   const label = changes.find(({ mark }) => mark === 'set') ?? changes[0];
-  const { kind, metadata } = write.object;
-  const { namespace } = metadata;
+  const added = label?.mark === 'set';
+  const { namespace } = object.metadata;
+  const scope = namespace
+    ? scene.t('replay.stored.scope.one', { namespace })
+    : scene.t('replay.stored.scope.all');
+  const defined = stringIn(at(object, 'spec.names')[0], 'kind') ?? object.kind;
+  const evidence = versionOf(write, scene);
   return {
-    label: label ? `${label.name}=${label.value}` : '',
-    added: Number(label?.mark === 'set'),
-    scope: namespace ? t('replay.stored.scope.one', { namespace }) : t('replay.stored.scope.all'),
-    defined: stringIn(at(write.object, 'spec.names')[0], 'kind') ?? kind,
+    label: fact(
+      label ? `${label.name}=${label.value}` : '',
+      before && !added ? stored(key, before) : evidence,
+    ),
+    added,
+    ...factsOf({ scope, defined }, evidence),
   };
 }
 
@@ -85,7 +106,11 @@ type Wording = readonly [what: Named<'what'>, why: Named<'why'>];
 const keptOf = (right: readonly Link[]): Card | undefined =>
   right.find((link) => remains(link) && link.card.look !== 'missing')?.card;
 
-const keptParamsOf = (card: Card | undefined) => ({ keptKind: card?.kind ?? '', kept: card?.names[0] ?? '' });
+/** The first object on a card, as the variables `role` and `roleKind`. */
+function namesOf(role: 'kept' | 'target', card: Card | undefined): Variables {
+  const source = card?.sources[0];
+  return source ? factsOf({ [role]: card.names[0] ?? '', [`${role}Kind`]: card.kind }, source) : {};
+}
 
 function wordingOfDeletion(topic: Topic | undefined, { left, right }: Focus): Wording {
   if (topic === undefined || topic === 'account' || isPassive(topic)) {
@@ -201,15 +226,17 @@ export function meaningOf(group: readonly Write[], given: Scene): Meaning | unde
   const missing = [...right.slice(0, 1), ...left.slice(0, 1)].find(
     ({ card }) => card.look === 'missing',
   )?.card;
-  const params = {
+  const users = left.filter(remains).map(({ card }) => card);
+  const user = users[0]?.sources[0];
+  const variables = {
     ...paramsOf(group, scene),
     ...detailsOf(write, scene),
-    users: left.filter(remains).flatMap(({ card }) => card.names).length,
-    user: left.find(remains)?.card.kind ?? '',
-    ...keptParamsOf(keptOf(right)),
-    targetKind: missing?.kind ?? '',
-    target: missing?.names[0] ?? '',
+    users: countOf(users.flatMap(({ sources }) => sources)),
+    ...(user && { user: fact(users[0]?.kind ?? '', user) }),
+    ...namesOf('kept', keptOf(right)),
+    ...namesOf('target', missing),
   };
+  const params = valuesOf(variables);
   const [what, why] = wordingOf(topic, focus, missing !== undefined);
   const cut = (link: Link): Link =>
     write.after || !isReal(link)
@@ -224,6 +251,6 @@ export function meaningOf(group: readonly Write[], given: Scene): Meaning | unde
     left: citedLinks(left.map(cut), subject.sources),
     right: citedLinks(right.map(cut), subject.sources),
     reader: topic && hasReader(what, left) ? readerOf(topic, focus, params) : undefined,
-    ...caption(what, why, params),
+    ...caption(what, why, variables),
   };
 }

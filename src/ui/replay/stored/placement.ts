@@ -4,6 +4,7 @@ import { isPodActive, isPodReady } from '../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { type Caption, fact, phrasing } from '../../../protocol/cited-text.ts';
 import { type Evidence, inferred, stored } from '../../../protocol/evidence.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { caption } from '../parts/texts.ts';
@@ -122,9 +123,12 @@ export function placementOf(write: Write, scene: Scene): Placement | undefined {
 export const admits = (verdict: string | undefined): boolean =>
   verdict === 'allowed' || verdict === 'avoided';
 
-export function placementCaptionOf({ name, topic, probes }: Placement, { t }: Scene) {
+export function placementCaptionOf({ name, topic, versions, probes }: Placement, { t }: Scene): Caption {
   const [was, is] = probes[0]?.verdicts ?? [];
-  const params = { name, pods: t(`replay.stored.node.pods.${topic}`) };
+  const params = {
+    name: fact(name, versions[1] as Evidence),
+    pods: phrasing(t(`replay.stored.node.pods.${topic}`)),
+  };
   if (!admits(is))
     return admits(was)
       ? caption('stored.node.closed', `stored.${topic}`, params)

@@ -6,9 +6,11 @@ import { isolates } from '../../../kube/api/network-policy.ts';
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import { allOf, observed } from '../../../protocol/evidence.ts';
+import { fact } from '../../../protocol/cited-text.ts';
+import { allOf, observed, stored } from '../../../protocol/evidence.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
+import { podKeyOf } from '../../forms/parts/pods.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { diagnosisAt } from '../../narration/diagnosis-at.ts';
 import type { ReplayStep } from '../../narration/story-step.ts';
@@ -182,7 +184,7 @@ function trafficEndingOf(scene: Scene): Ending | undefined {
   const [, now = []] = policies;
   const isFreed = flows.some((flow) => isChanged(flow) && now.every((one) => !isolates(one, pod, flow.type)));
   const why = now.length === 0 ? 'open' : isFreed ? 'direction' : now.length > 1 ? 'added' : 'isolated';
-  const name = appOf(pod).name;
+  const name = fact(appOf(pod).name, stored(podKeyOf(pod), pod));
   return {
     ...caption(`stored.traffic.${isOpened === undefined ? 'same' : change}`, `stored.traffic.${why}`, {
       name,
