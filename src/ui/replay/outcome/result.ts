@@ -13,6 +13,7 @@ import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { compareNames } from '../../narration/decision/checks.ts';
 import { endpointsOf, specOf } from '../../story/poses/fields.ts';
+import { wholeNameOf } from '../../story/poses/names.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Command } from '../command/command.ts';
@@ -22,6 +23,8 @@ export interface Result {
   readonly cluster: Snapshot;
   readonly writes: Writes;
   readonly command: Command | undefined;
+  /** Its picture has no owner beside a Pod, so a generated name stays whole. */
+  readonly hasWholeNames?: boolean;
   readonly t: Translate;
 }
 
@@ -76,11 +79,12 @@ export function variablesOf(records: readonly KeyedObject[], result: Result): Va
   const { kind } = first.object;
   const evidence = finalEvidenceOf(first, result);
   const isAlike = records.every(({ object }) => object.kind === kind);
+  const name = result.hasWholeNames && isPod(first) ? wholeNameOf(first.object) : titleOf(first.object);
   return {
     n: countOf(records.map((one) => finalEvidenceOf(one, result))),
     kind: fact(kind, evidence),
     kinds: phrasing(pluralOf(isAlike ? kind : undefined, result.t)),
-    name: fact(titleOf(first.object), evidence),
+    name: fact(name, evidence),
   };
 }
 

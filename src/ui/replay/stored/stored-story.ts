@@ -18,7 +18,6 @@ import type { Sketch } from '../../shapes/sketch.ts';
 import type { Episode } from '../../story/episode.ts';
 import { verbOf } from '../../story/motions/sender.ts';
 import { issuesToken } from '../../story/motions/write-caption.ts';
-import { nameOf } from '../../story/poses/names.ts';
 import type { DrawnStep, StageStep } from '../../story/stage-step.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
 import { statusText } from '../../trace/api-requests/status-text.ts';
@@ -203,14 +202,6 @@ function placementEndingOf(scene: Scene): Ending | undefined {
   };
 }
 
-/** These pictures have no owner beside a record, so its name stays whole. */
-function withFullNames(verdict: Verdict, [{ object }]: Writes): Verdict {
-  return {
-    ...verdict,
-    headline: verdict.headline.replace(` ${nameOf(object)} `, () => ` ${object.metadata.name} `),
-  };
-}
-
 /** The Outcome's verdict, in the words of the diagnosis if it has any. */
 function verdictBarOf(
   result: Result,
@@ -257,8 +248,8 @@ export function storedStory(episode: Episode, command: Command, t: Translate): S
   const scene = { cluster: clusterAt(trace, untilUs), writes, chosen, t };
   if (!writes.every((write) => isInert(write, scene)) || isDown(scene.cluster, 'kube-controller-manager'))
     return undefined;
-  const result = { cluster: scene.cluster, writes: all as Writes, command, t };
-  const verdict = withFullNames(verdictOf(result), result.writes);
+  const result = { cluster: scene.cluster, writes: all as Writes, command, hasWholeNames: true, t };
+  const verdict = verdictOf(result);
   if (verdict.refusal || (verdict.trouble && verdict.trouble.name !== 'unserved')) return undefined;
   const [view, traffic, words] = [viewOf(scene, command), trafficEndingOf(scene), writeCaptionOf(scene)];
   // A token Secret has its token only at the end.
