@@ -37,6 +37,7 @@ const LEVELS_MAX = { abovePods: 2, withoutPods: 4 } as const;
 const isAt = (place: string, { request }: Write): boolean => placeOf(request.from) === place;
 const isController = (write: Write): boolean => !isAt('nodes', write) && !isAt('scheduler', write);
 const actorOf = ({ user, request }: Write): string => `${request.from.split('/')[0]} ${user}`;
+const deedOf = (write: Write): string => `${actorOf(write)} ${write.effect} ${write.object.kind}`;
 
 /** An owner is a better parent than a cause: in a rollout, a ready Pod causes the next write to a ReplicaSet. */
 function lineageOf(writes: readonly Write[]): Lineage {
@@ -139,7 +140,9 @@ export function chainOf(writes: Writes, focus: Write | undefined): Chain {
     if (!group.some(isController) && last.some(isPod)) slots[source] = [...last, ...fresh];
     else if (fresh.length > 0) slots.push(fresh);
     const held = new Set(slots.at(-1)?.map(uidOf));
-    const [first, ...rest] = group.filter((one) => held.has(uidOf(one)) || !isController(one));
+    // A line counts all of its deed, even if the command has since written to some of those records.
+    const deeds = new Set(group.filter((one) => held.has(uidOf(one))).map(deedOf));
+    const [first, ...rest] = group.filter((one) => deeds.has(deedOf(one)) || !isController(one));
     if (first) turns.push({ writes: [first, ...rest], slot: slots.length - 1, watched, source });
   }
   const drawn = new Set(turns.flatMap((turn) => turn.writes));
