@@ -84,6 +84,22 @@ function controllerLevelsOf(writes: readonly Write[], firsts: readonly Write[], 
   ];
 }
 
+const isDecision = ({ effect }: Write): boolean => effect === 'bind' || effect === 'unschedulable';
+
+/** If the scheduler binds some Pods and finds no node for others, a decision whose Pods have all gone is left out. */
+function schedulingOf(pods: readonly Write[], writes: readonly Write[]): readonly Write[] {
+  const bound = new Set(pods.filter(({ effect }) => effect === 'bind').map(uidOf));
+  // A Pod that waits only until its claim or its predecessor is there was never the point.
+  const all = pods.filter(
+    (one) => isAt('scheduler', one) && (one.effect === 'bind' || !bound.has(uidOf(one))),
+  );
+  const gone = new Set(writes.filter(({ after }) => !after).map(uidOf));
+  const lasting = new Set(
+    all.filter((one) => isDecision(one) && !gone.has(uidOf(one))).map(({ effect }) => effect),
+  );
+  return all.filter((one) => lasting.size === 0 || !isDecision(one) || lasting.has(one.effect));
+}
+
 /** If anything happens to Pods, the chain is the one that leads to them. */
 function reactionsOf(writes: readonly Write[], lineage: Lineage): readonly (readonly Write[])[] {
   const firsts = distinct(writes).filter((write) => isPod(write) && !write.isOwn);
@@ -94,18 +110,12 @@ function reactionsOf(writes: readonly Write[], lineage: Lineage): readonly (read
   const reactions = writes.filter((write) => !write.isOwn && !aside.has(uidOf(write)));
   const [pods, controlled] = [reactions.filter(isPod), reactions.filter(isController)];
   if (pods.length === 0) return levelsOf(controlled, lineage, LEVELS_MAX.withoutPods);
-  const bound = new Set(pods.filter(({ effect }) => effect === 'bind').map(uidOf));
   const levels = controllerLevelsOf(
     controlled,
     firsts.filter((pod) => !aside.has(uidOf(pod))),
     lineage,
   );
-  return [
-    ...levels,
-    // A Pod that waits only until its claim or its predecessor is there was never the point.
-    pods.filter((one) => isAt('scheduler', one) && (one.effect === 'bind' || !bound.has(uidOf(one)))),
-    pods.filter((one) => isAt('nodes', one)),
-  ];
+  return [...levels, schedulingOf(pods, writes), pods.filter((one) => isAt('nodes', one))];
 }
 
 /** With a `focus`, it follows only the command's object that led to that write. */
