@@ -1,5 +1,7 @@
 /** The caption of a successful Outcome: what the command did, and with what result. */
+import { isPodReady } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
 import { countOf, fact, type Variables } from '../../../protocol/cited-text.ts';
 import { type Evidence, stored } from '../../../protocol/evidence.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
@@ -8,7 +10,18 @@ import type { Write } from '../../cluster-model/objects/writes.ts';
 import { stampedFields } from '../../story/motions/write.ts';
 import type { Named } from '../parts/texts.ts';
 import type { Fact } from './facts.ts';
-import { distinct, finalEvidenceOf, isDeletion, type Result, variablesOf } from './result.ts';
+import {
+  distinct,
+  finalEvidenceOf,
+  isDeletion,
+  isPod,
+  isSame,
+  podsBehind,
+  type Result,
+  subjectsOf,
+  uidOf,
+  variablesOf,
+} from './result.ts';
 
 const VALUE_LETTERS_MAX = 28;
 const RESULTS = ['ready', 'running', 'empty', 'complete', 'exited', 'serving', 'bound'] as const;
@@ -57,18 +70,37 @@ const endpointsOf = (services: readonly KeyedObject[], { cluster }: Result): rea
     .flatMap(({ object }) => cluster.dependentsOf(object))
     .flatMap(({ key, object }) => readyAddressesOf(object).map(() => stored(key, object)));
 
-/** The second half of the sentence, from the first fact. */
-export function resultOf(name: ResultName, facts: readonly Fact[], result: Result): Variables {
-  const { about, params } = facts[0] as Fact;
+/** The Services that list one of these Pods, if each Pod is listed. */
+function servicesListing(
+  pods: readonly KeyedObject[],
+  services: readonly KeyedObject[],
+  { cluster }: Result,
+): readonly KeyedObject[] {
+  const uids = new Set(pods.map(uidOf));
+  const listed = services.map((service) =>
+    cluster
+      .dependentsOf(service.object)
+      .flatMap(({ object }) => podsBehind(object, cluster))
+      .filter((pod) => uids.has(uidOf(pod))),
+  );
+  return distinct(listed.flat()).length === uids.size ? services.filter((_, i) => listed[i]?.length) : [];
+}
+
+/** The second half of the sentence. `first` is the name of the first fact. */
+export function resultOf(first: ResultName, facts: readonly Fact[], result: Result): Variables {
+  const factOf = (name: Fact['name']) => facts.find((one) => one.name === name);
   const finalOf = (records: readonly KeyedObject[]) => records.map((one) => finalEvidenceOf(one, result));
-  const services = facts.find((one) => one.name === 'serving')?.about ?? [];
-  const text = result.t(`replay.outcome.result.${name}`, { ...params, services: services.length });
-  if (name === 'serving') return { result: fact(text, countOf(endpointsOf(about, result)).evidence) };
-  // A workload's status counts its Pods.
-  const isTallied = name === 'ready' || name === 'complete' || name === 'empty';
-  const sources = [
-    ...(isTallied ? finalOf(about) : [countOf(finalOf(about)).evidence]),
-    ...(services.length > 0 ? [countOf(finalOf(services)).evidence] : []),
-  ];
-  return { result: fact(text, { kind: 'all', of: sources }) };
+  const name = first === 'empty' && factOf('running') ? 'running' : first;
+  const { about, params } = factOf(name) as Fact;
+  const say = (more = {}) => result.t(`replay.outcome.result.${name}`, { ...params, ...more });
+  if (name === 'serving') return { result: fact(say(), countOf(endpointsOf(about, result)).evidence) };
+  if (name === 'exited' || name === 'bound') return { result: fact(say(), countOf(finalOf(about)).evidence) };
+  // A workload's status counts its own Pods, and those without a workload are added.
+  const bare = factOf(name === 'complete' ? 'exited' : 'running')?.about ?? [];
+  const workloads = name === 'running' ? [] : about;
+  const ready = bare.length + (name === 'running' ? 0 : Number(params['ready']));
+  const pods = subjectsOf(result).filter((one) => isPod(one) && isPodReady(one.object as Pod));
+  const services = countOf(finalOf(servicesListing(pods, factOf('serving')?.about ?? [], result)));
+  const sources = [...finalOf([...workloads, ...bare]), ...(services.value > 0 ? [services.evidence] : [])];
+  return { result: fact(say({ ready, services: services.value }), { kind: 'all', of: sources }) };
 }

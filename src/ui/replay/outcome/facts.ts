@@ -19,6 +19,7 @@ import {
   endpointCountOf,
   finalEvidenceOf,
   hasSelector,
+  isBarePod,
   isDeletion,
   isPod,
   isSame,
@@ -90,8 +91,7 @@ const sum = (all: readonly KeyedObject[], count: (object: KubeObject) => number 
 function healthFacts(subjects: readonly KeyedObject[], result: Result): readonly Fact[] {
   const { cluster } = result;
   const isWorkload = ({ object }: KeyedObject) => WORKLOAD.test(object.kind);
-  const isBare = ({ object }: KeyedObject) =>
-    object.kind === 'Pod' && !cluster.ownersOf(object).some(isWorkload);
+  const isBare = (one: KeyedObject) => isBarePod(one, cluster);
   const having = (word: string, test: (one: KeyedObject) => boolean) =>
     subjects.filter((one) => test(one) && objectStatus(one.object)?.word === word);
   const countsOf = (all: readonly KeyedObject[]) => ({

@@ -50,6 +50,9 @@ export const isPod = ({ object }: KeyedObject): boolean => object.kind === 'Pod'
 export const isSlice = ({ object }: KeyedObject): boolean => object.kind === 'EndpointSlice';
 export const isDeletion = ({ effect }: Write): boolean => effect === 'mark' || effect === 'remove';
 
+export const isBarePod = (one: KeyedObject, cluster: Snapshot): boolean =>
+  isPod(one) && !cluster.ownersOf(one.object).some(({ object }) => WORKLOAD.test(object.kind));
+
 /** The first entry about each object. */
 export function distinct<One extends KeyedObject>(all: readonly One[]): readonly One[] {
   const seen = new Set<string>();

@@ -1,6 +1,6 @@
 /** Judges a command by what the API says at the end of its story. */
 import type { Condition, KubeObject } from '../../../kube/json/value.ts';
-import { isPodReady, isPodTerminal } from '../../../kube/pods/pod-status.ts';
+import { isPodActive, isPodReady, isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
@@ -37,6 +37,8 @@ import {
   endpointCountOf,
   finalEvidenceOf,
   hasSelector,
+  isBarePod,
+  isPod,
   latestOf,
   newRestartsOf,
   remainingClaimsOf,
@@ -225,10 +227,17 @@ function extentOf(troubles: readonly Trouble[], subjects: readonly KeyedObject[]
     .filter(({ object: { kind } }) => WORKLOAD.test(kind) && (kind === 'Job') === isJob)
     .map(({ object }) => objectStatus(object));
   const sum = (field: 'ready' | 'desired') => counts.reduce((n, one) => n + (one?.[field] ?? 0), 0);
-  const [ready, desired] = [sum('ready'), sum('desired')];
+  const bare =
+    isJob || counts.length === 0
+      ? []
+      : subjects.filter((one) => isBarePod(one, cluster) && isPodActive(one.object as Pod));
+  const ready = sum('ready') + bare.filter(({ object }) => isPodReady(object as Pod)).length;
+  const desired = sum('desired') + bare.length;
   // A hub has no Pods, and its counts lag behind those of its members.
   if (isKarmadaControlPlane(cluster.trace, cluster.us)) return [];
-  const isCounted = ready < desired || (desired > 0 && !WORKLOAD.test(tops[0]?.object.kind ?? ''));
+  // That all Pods are ready is news only if the problem lies elsewhere, as in a Service.
+  const isAboutPods = tops.slice(0, 1).some((top) => isPod(top) || WORKLOAD.test(top.object.kind));
+  const isCounted = ready < desired || (desired > 0 && !isAboutPods);
   return [
     ...(isCounted ? [t(`replay.outcome.is.${isJob ? 'completions' : 'count'}`, { ready, desired })] : []),
     ...(tops.length > 1 ? [t('replay.outcome.is.more', { n: tops.length - 1 })] : []),
