@@ -60,7 +60,9 @@ export function deedOf(result: Result): Deed {
   if (replaced.length > 0 && replaced.length === created.length && own.length === 2 * created.length)
     return ['outcome.recreate', variablesOf(created, result)];
   if (other || write.effect !== 'update') return ['outcome.change', variables];
-  const [what, change] = changeOf(write, result);
+  // A loop may write the same record several times.
+  const last = writes.findLast((one) => one.isOwn && isSame(one, write)) ?? write;
+  const [what, change] = changeOf({ ...last, before: write.before }, result);
   return [what, { ...variables, ...change }];
 }
 

@@ -1,4 +1,5 @@
 /** What a command has achieved. Every object that it wrote is covered by one of the facts. */
+import { groupBy } from '../../../base/collections/group-by.ts';
 import { conditionsOfType, type SigningRequest } from '../../../kube/api/signing-request.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
@@ -162,11 +163,12 @@ export const isCordoned = (node: KubeObject | undefined): boolean =>
   (node?.['spec'] as { readonly unschedulable?: boolean } | undefined)?.unschedulable === true;
 
 function cordonFacts(own: readonly Write[], result: Result): readonly Fact[] {
-  const nodes = own.filter(
-    ({ object, before, after }) =>
-      object.kind === 'Node' && after && isCordoned(before) !== isCordoned(after),
-  );
-  return fact(isCordoned(nodes[0]?.after) ? 'cordoned' : 'uncordoned', nodes, result);
+  const nodes = groupBy(own, (write) => {
+    const node = write.object.kind === 'Node' ? latestOf(write, result.cluster) : undefined;
+    if (!node || isCordoned(node) === isCordoned(write.before)) return undefined;
+    return isCordoned(node) ? 'cordoned' : 'uncordoned';
+  });
+  return [...nodes].flatMap(([name, some]) => (name ? fact(name, some, result) : []));
 }
 
 const DECISIONS = [
