@@ -122,40 +122,52 @@ function healthFacts(subjects: readonly KeyedObject[], result: Result): readonly
   ];
 }
 
+/** The write of the command that has led to this one. */
+const originOf = (write: Write | undefined): Write | undefined =>
+  write === undefined || write.isOwn ? write : originOf(write.cause);
+
+/** What has gone with these records. Another command of the line may have removed more. */
+function dependentsOf(asked: readonly Write[], { writes, cluster }: Result): readonly Write[] {
+  return distinct(writes.filter(isDeletion)).filter((write) => {
+    const origin = originOf(write);
+    const isCaused = origin === undefined || asked.some((one) => isSame(one, origin));
+    return !write.isOwn && isCaused && !latestOf(write, cluster);
+  });
+}
+
+const ownerUidOf = ({ object }: Write): string | undefined => object.metadata.ownerReferences?.[0]?.uid;
+const isEviction = ({ request }: Write): boolean => subresourceOfLabel(request.label) === 'eviction';
+
 function deletionFacts(result: Result): readonly Fact[] {
   const { writes, cluster } = result;
-  const gone = distinct(writes).filter((write) => !latestOf(write, cluster));
   const requests = distinct(writes.filter((write) => write.isOwn && isDeletion(write)));
-  const asked = requests.filter((write) => !latestOf(write, cluster));
-  const created = new Set(gone.filter(({ isOwn, before }) => isOwn && !before).map(uidOf));
-  const [temporary, old] = [true, false].map((is) => asked.filter((one) => created.has(uidOf(one)) === is));
+  const created = new Set(writes.filter(({ isOwn, before }) => isOwn && !before).map(uidOf));
+  const gone = groupBy(
+    requests.filter((write) => !latestOf(write, cluster)),
+    (write) => (created.has(uidOf(write)) ? 'temporary' : isEviction(write) ? 'evicted' : 'deleted'),
+  );
+  const asked = gone.get('deleted') ?? [];
+  const owners = new Set(asked.map(ownerUidOf));
   const successors = writes.filter(
-    (one) => isPod(one) && !one.isOwn && !one.before && latestOf(one, cluster),
+    (one) => isPod(one) && !one.isOwn && !one.before && owners.has(ownerUidOf(one)) && latestOf(one, cluster),
   );
   const pods = keptPodsOf(result).length;
   const isOne = (kind: string) => asked.length === 1 && asked[0]?.object.kind === kind;
   const names = [
-    ['evicted', asked.some(({ request }) => subresourceOfLabel(request.label) === 'eviction')],
     ['replaced', asked.every(isPod) && successors.length === asked.length],
     ['unregistered', isOne('Node')],
     ['unexposed', isOne('Service') && pods > 0 && !writes.some(isPod)],
   ] as const;
   const name = names.find(([, applies]) => applies)?.[0] ?? 'deleted';
   // "Pod demo is deleted" would be false of the Pod that has the name now.
-  const isSuperseded = (one: Write) =>
-    name !== 'replaced' && name !== 'evicted' && cluster.index.get(one.key) !== undefined;
-  const superseded = (old ?? []).filter(isSuperseded);
-  const others = superseded.length > 0 ? [] : gone.filter((one) => !asked.some((own) => isSame(own, one)));
+  const superseded = asked.filter((one) => name !== 'replaced' && cluster.index.get(one.key) !== undefined);
+  const named = asked.filter((one) => !superseded.includes(one));
+  const others = countOf(dependentsOf(named, result).map((one) => finalEvidenceOf(one, result)));
   return [
-    ...fact(
-      name,
-      (old ?? []).filter((one) => !isSuperseded(one)),
-      result,
-      { pods },
-      { others: countOf(others.map((one) => finalEvidenceOf(one, result))) },
-    ),
+    ...fact('evicted', gone.get('evicted') ?? [], result),
+    ...fact(name, named, result, { pods }, { others }),
     ...fact('superseded', superseded, result),
-    ...fact('temporary', temporary ?? [], result),
+    ...fact('temporary', gone.get('temporary') ?? [], result),
   ];
 }
 

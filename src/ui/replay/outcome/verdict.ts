@@ -317,7 +317,9 @@ function titleOfFacts(facts: readonly Fact[], result: Result): readonly [Named<'
     name === 'updated' ||
     name === 'remaining' ||
     name === 'derived' ||
-    name === 'superseded'
+    name === 'superseded' ||
+    // That fact counts only some of the deletions.
+    (name === 'deleted' && facts.some((one) => one.name === 'superseded'))
   )
     return [what, { ...own, result: phrasing('') }];
   if (!isResult(name)) return [`outcome.${name}`, variables];
