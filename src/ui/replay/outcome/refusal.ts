@@ -14,6 +14,8 @@ export interface Refusal {
   /** The HTTP status, or 0 if the error is the client's own. */
   readonly code: number;
   readonly request?: HopEvent;
+  /** The rejected requests. An eviction that a drain keeps trying counts once. */
+  readonly rejections: readonly Cited[];
   readonly message: string;
   readonly atUs: number;
   /** What the command could not write. */
@@ -84,7 +86,10 @@ export function refusalOf(command: Command): Refusal | undefined {
   const [rejected] = rejections;
   if (rejected) {
     const { code, message, request } = rejected;
-    return { code, request, message, atUs: request.atUs, objects };
+    const idOf = (call: Call) =>
+      call.attributes.subresource === 'eviction' ? call.request.subject : call.request.id;
+    const each = [...new Map(rejections.map((call) => [idOf(call), objectOf(call)])).values()];
+    return { code, request, rejections: each, message, atUs: request.atUs, objects };
   }
   // A pipe or a later command hides the exit code. Ctrl-C is no failure.
   const failed = runs.find(
@@ -97,5 +102,5 @@ export function refusalOf(command: Command): Refusal | undefined {
   const { text: exit = '0', atUs: exitUs = 0 } = command.exit ?? {};
   if (exit === '130' || (exit === '0' && failed === undefined)) return undefined;
   const errors = output.filter((event) => (failed ? isErrorOf(failed, event) : isError(event)));
-  return { code: 0, message: quoteOf(errors), atUs: errors.at(-1)?.atUs ?? exitUs, objects };
+  return { code: 0, rejections: [], message: quoteOf(errors), atUs: errors.at(-1)?.atUs ?? exitUs, objects };
 }

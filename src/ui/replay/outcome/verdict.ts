@@ -347,8 +347,8 @@ function succeeded(subjects: readonly KeyedObject[], result: Result): Judgement 
 }
 
 function refused(refusal: Refusal, { prompt }: Command, t: Translate): Judgement {
-  const { code, message, objects } = refusal;
-  const n = countOf(objects.filter(({ isSent }) => isSent === code > 0).map(({ evidence }) => evidence));
+  const { code, message, rejections, objects } = refusal;
+  const n = countOf((code > 0 ? rejections : objects).map(({ evidence }) => evidence));
   const name = code > 0 ? 'rejected' : objects.length > 0 ? 'unknown' : 'error';
   return {
     kind: 'failed',
