@@ -1,6 +1,6 @@
 /** The last step of a command that writes: its whole path on one picture, with a verdict. */
 import { memoizeRecent } from '../../../base/collections/memo.ts';
-import { type Caption, fact } from '../../../protocol/cited-text.ts';
+import { type Caption, fact, type Fact } from '../../../protocol/cited-text.ts';
 import { observed } from '../../../protocol/evidence.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { isApiRequest, nearestCause, type Write } from '../../cluster-model/objects/writes.ts';
@@ -26,7 +26,7 @@ import { briefOf } from './brevity.ts';
 import { culpritOf } from '../parts/culprit.ts';
 import { chainTextOf } from './chain-text.ts';
 import { drawDownward } from './downward.ts';
-import { type Path, pathOf } from './path.ts';
+import { actorOf, type Path, pathOf } from './path.ts';
 import { type Conclusion, type Outcome, overflow, verdictBox } from './pieces.ts';
 import { distinct, finalEvidenceOf, isDeletion, isPod, isSlice } from './result.ts';
 import { isStepwise } from './revisions.ts';
@@ -122,11 +122,19 @@ function diagnosed(outcome: Conclusion): Conclusion | undefined {
   };
 }
 
+/** A line may run both kubectl and Helm. */
+function clientOf({ writes, t }: Conclusion): Fact<string> {
+  const own = writes.filter(({ isOwn }) => isOwn);
+  const [name = '', other] = new Set(own.map((write) => actorOf(write, t)[1]));
+  const evidence = observed((own[0] ?? writes[0]).request, ...own.map(({ request }) => request));
+  return fact(other === undefined ? name : t('replay.outcome.command'), evidence);
+}
+
 function captionOf(outcome: Conclusion): Caption {
   const { verdict, path, writes, t } = outcome;
   const [what, why, variables] = verdict.caption;
   const chain = why === 'outcome.path' || why === 'outcome.alone' ? chainTextOf(path, t) : undefined;
-  const client = fact(path.stages[0]?.names[0] ?? '', observed(writes[0].request));
+  const client = clientOf(outcome);
   if (path.isRolling) {
     const pods = distinct(writes.filter(isPod)).map((pod) => finalEvidenceOf(pod, outcome));
     const result = fact(t('replay.outcome.result.rolling'), { kind: 'all', of: pods });
