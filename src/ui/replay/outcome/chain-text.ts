@@ -1,9 +1,10 @@
 /** Who acted on a command's write, for the second line of its Outcome's caption. */
+import type { Node } from '../../../kube/types/node.ts';
 import { type Fact, fact } from '../../../protocol/cited-text.ts';
 import { allOf, observedAll } from '../../../protocol/evidence.ts';
-import type { Translate } from '../../kit/i18n.ts';
+import { isControlPlane } from '../../../scheduling/nodes.ts';
 import type { Path, Stage } from './path.ts';
-import { isPod } from './result.ts';
+import { isPod, type Result } from './result.ts';
 
 /** A caption has room for this many sentences. */
 const STAGES_MAX = 4;
@@ -12,12 +13,20 @@ const STAGES_MAX = 4;
 const inSentence = (name: string): string =>
   name.replace(/^(?:Garbage|Root|Token|Taint)\b/, (word) => word.toLowerCase());
 
+const hasAllWorkers = (names: readonly string[], { index }: Result['cluster']): boolean =>
+  index
+    .list<Node>('nodes')
+    .every(({ object }) => isControlPlane(object) || names.includes(object.metadata.name ?? ''));
+
 function sentenceOf(
   { place, names, note, hops, pods = [], rules, nodes = [], isDns }: Stage,
-  t: Translate,
+  { cluster, t }: Result,
 ): string {
   const [name = '', other] = names;
-  if (rules) return t(`replay.outcome.chain.${rules.isRemoved ? 'remove' : 'sync'}`);
+  if (rules)
+    return hasAllWorkers(nodes, cluster)
+      ? t(`replay.outcome.chain.${rules.isRemoved ? 'remove' : 'sync'}`)
+      : '';
   if (place !== 'nodes')
     return other || isDns
       ? ''
@@ -34,12 +43,12 @@ function sentenceOf(
 }
 
 /** One sentence for each component on the path. Undefined if there are too many, or one has no sentence. */
-export function chainTextOf({ stages: [, ...stages] }: Path, t: Translate): Fact<string> | undefined {
-  const all = stages.map((stage) => sentenceOf(stage, t));
+export function chainTextOf({ stages: [, ...stages] }: Path, result: Result): Fact<string> | undefined {
+  const all = stages.map((stage) => sentenceOf(stage, result));
   const [first, ...rest] = stages.flatMap(
     ({ evidence, hops }) =>
       evidence ?? observedAll(hops.flatMap(({ kind, messages }) => (kind === 'local' ? messages : []))) ?? [],
   );
   if (first === undefined || all.length > STAGES_MAX || all.includes('')) return undefined;
-  return fact(all.join(t.locale === 'en' ? ' ' : ''), allOf(first, ...rest));
+  return fact(all.join(result.t.locale === 'en' ? ' ' : ''), allOf(first, ...rest));
 }

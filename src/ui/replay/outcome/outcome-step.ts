@@ -133,7 +133,7 @@ function clientOf({ writes, t }: Conclusion): Fact<string> {
 function captionOf(outcome: Conclusion): Caption {
   const { verdict, path, writes, t } = outcome;
   const [what, why, variables] = verdict.caption;
-  const chain = why === 'outcome.path' || why === 'outcome.alone' ? chainTextOf(path, t) : undefined;
+  const chain = why === 'outcome.path' || why === 'outcome.alone' ? chainTextOf(path, outcome) : undefined;
   const client = clientOf(outcome);
   if (path.isRolling) {
     const pods = distinct(writes.filter(isPod)).map((pod) => finalEvidenceOf(pod, outcome));
