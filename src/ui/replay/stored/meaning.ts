@@ -142,7 +142,7 @@ function wordingOf(topic: Topic | undefined, focus: Focus, hasMissing: boolean):
   if (topic === 'signing') return signingWordingOf(focus);
   if (isPassive(topic))
     return [
-      left.some(isReal) ? 'stored.used' : 'stored.unused',
+      left.some(remains) ? 'stored.used' : 'stored.unused',
       topic === 'config' ? configWhyOf(write, left) : `stored.${topic}`,
     ];
   if (topic === 'label') return [left.every(isReal) ? 'stored.selectors' : 'stored.label', `stored.${topic}`];

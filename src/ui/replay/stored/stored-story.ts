@@ -57,6 +57,9 @@ const netWritesOf = (writes: readonly Write[]): readonly Write[] =>
 
 const deedOf = ({ before, after }: Write) => (after ? (before ? 'update' : 'create') : 'delete');
 
+const isRecreated = ({ before, after }: Write): boolean =>
+  before !== undefined && after !== undefined && before.metadata.uid !== after.metadata.uid;
+
 /** A kubelet stops a Pod whose record is removed at once. */
 const isOnNode = ({ object }: Write): boolean =>
   object.kind === 'Pod' && Boolean((object as Pod).spec.nodeName) && !isPodTerminal(object as Pod);
@@ -112,7 +115,7 @@ function writeCaptionOf(scene: Scene) {
   const [deed = 'update', other] = new Set(writes.map(deedOf));
   const [topic, second] = new Set(writes.map((write) => topicOf(write, scene)));
   const part = second === undefined ? PARTS[topic ?? ''] : undefined;
-  const name = other ? 'write' : (part ?? deed);
+  const name = writes.every(isRecreated) ? 'recreate' : other ? 'write' : (part ?? deed);
   const isSecret = writesSecrets(scene);
   const why = name === 'annotations' || name === 'delete' ? name : isSecret ? 'secret' : 'write';
   return caption(`stored.${name}`, `stored.${why}`, paramsOf(writes, scene));
