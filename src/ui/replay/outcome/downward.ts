@@ -1,4 +1,6 @@
 /** The Outcome on a narrow canvas: time runs downward, and kube-apiserver is the column that every trail passes. */
+import { countOf } from '../../../protocol/cited-text.ts';
+import { allOf, stateOf } from '../../../protocol/evidence.ts';
 import { type Box, type Child, column, row } from '../../diagram/box.ts';
 import { bottomOf, point, rect, rightOf } from '../../diagram/geometry.ts';
 import { measureText } from '../../diagram/measure-text.ts';
@@ -84,7 +86,9 @@ function actorBox(stage: Stage, id: string, columns: Columns, outcome: Outcome):
   const pods = stage.pods && works.length < 2 && blocksBox(podsOf(stage, outcome), size, width - size - 14);
   const [name = '', ...others] = stage.names;
   const title = others.length > 0 ? `${name} +${others.length}` : times(name, stage.nodes?.length ?? 0);
-  const evidence = stage.evidence ?? evidenceOfMessages(works.flatMap(({ messages }) => messages));
+  const work = stage.evidence ?? evidenceOfMessages(works.flatMap(({ messages }) => messages));
+  const parts = countOf((stage.nodes ?? []).map((node) => stateOf(`${name}/${node}`)));
+  const evidence = work && parts.value > 1 ? allOf(parts.evidence, work) : work;
   const fits = title.split(' ').every((part) => measureText(part, { size, isBold: true }) <= width - 6);
   return centred(
     { id, evidence, paint: stagePaint(stage, outcome), padding: 3, gap: 2 },
