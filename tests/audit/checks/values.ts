@@ -103,6 +103,8 @@ function isNameOf({ metadata: { name = '' } }: ApiObject, text: string): boolean
 function nameProblems(texts: readonly Item[], object: ApiObject, fields: readonly Leaf[]): readonly string[] {
   const codes = texts.filter(({ paint }) => paint?.isMono).map(textOf);
   if (codes.some((text) => isNameOf(object, text))) return [];
+  // A generated name may be shortened to its suffix.
+  if (codes.some((text) => text.length === 5 && object.metadata.name?.endsWith(`-${text}`))) return [];
   const [name = ''] = codes;
   // A remark such as "not deleted" may come before the name, and the user's code is drawn as a file.
   const words = codes
