@@ -96,11 +96,7 @@ function isDuration(text: string, evidence: Evidence, picture: Picture): boolean
 function podTallyOf(evidence: Evidence, { history }: Picture): number {
   return objectsIn(evidence).reduce((sum, source) => {
     const { kind, status } = history.version(source)?.object ?? {};
-    const {
-      readyReplicas,
-      numberReady,
-      succeeded = 0,
-    } = (status ?? {}) as Record<string, number | undefined>;
+    const { readyReplicas, numberReady, succeeded = 0 } = status ?? {};
     return sum + (kind === 'Pod' ? 1 : (readyReplicas ?? numberReady ?? succeeded));
   }, 0);
 }

@@ -14,7 +14,12 @@ export interface ApiObject {
     readonly ownerReferences?: readonly { readonly uid: string; readonly controller?: boolean }[];
   };
   readonly spec?: { readonly nodeName?: string; readonly replicas?: number };
-  readonly status?: { readonly phase?: string };
+  readonly status?: {
+    readonly phase?: string;
+    readonly readyReplicas?: number;
+    readonly numberReady?: number;
+    readonly succeeded?: number;
+  };
 }
 
 /** From `fromUs` until just before `toUs`. */
