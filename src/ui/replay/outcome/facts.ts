@@ -1,24 +1,29 @@
 /** What a command has achieved. Every object that it wrote is covered by one of the facts. */
+import { groupBy } from '../../../base/collections/group-by.ts';
 import { conditionsOfType, type SigningRequest } from '../../../kube/api/signing-request.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Role, RoleBinding } from '../../../kube/types/rbac.ts';
+import { countOf, factsOf as citedValuesOf, valuesOf, type Variables } from '../../../protocol/cited-text.ts';
+import { stored } from '../../../protocol/evidence.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { aliasOf } from '../../story/poses/fields.ts';
 import { subresourceOfLabel } from '../../trace/hop-path.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
-import { titleOf } from '../parts/title.ts';
 import {
   accountOf,
   distinct,
   emptiedServicesOf,
   endpointCountOf,
+  finalEvidenceOf,
   hasSelector,
+  isBarePod,
   isDeletion,
   isPod,
+  isSame,
   keptPodsOf,
   latestOf,
   orphansOf,
@@ -26,6 +31,7 @@ import {
   remainingClaimsOf,
   type Result,
   uidOf,
+  variablesOf,
   WORKLOAD,
 } from './result.ts';
 
@@ -62,15 +68,22 @@ type Name =
 export interface Fact {
   readonly name: Name;
   readonly about: readonly KeyedObject[];
+  /** Of its sentence in the verdict. */
   readonly params: NonNullable<Text['params']>;
+  /** Those of them that its caption shows too. */
+  readonly variables: Variables;
 }
 
-function fact(name: Name, about: readonly KeyedObject[], { t }: Result, more: Fact['params'] = {}): Fact[] {
-  const [first] = about;
-  if (first === undefined) return [];
-  const { kind } = first.object;
-  const kinds = pluralOf(about.every(({ object }) => object.kind === kind) ? kind : undefined, t);
-  return [{ name, about, params: { n: about.length, kind, kinds, name: titleOf(first.object), ...more } }];
+function fact(
+  name: Name,
+  about: readonly KeyedObject[],
+  result: Result,
+  more: Fact['params'] = {},
+  cited: Variables = {},
+): Fact[] {
+  if (about.length === 0) return [];
+  const variables = { ...variablesOf(about, result), ...cited };
+  return [{ name, about, variables, params: { ...valuesOf(variables), ...more } }];
 }
 
 const sum = (all: readonly KeyedObject[], count: (object: KubeObject) => number | undefined): number =>
@@ -79,8 +92,7 @@ const sum = (all: readonly KeyedObject[], count: (object: KubeObject) => number 
 function healthFacts(subjects: readonly KeyedObject[], result: Result): readonly Fact[] {
   const { cluster } = result;
   const isWorkload = ({ object }: KeyedObject) => WORKLOAD.test(object.kind);
-  const isBare = ({ object }: KeyedObject) =>
-    object.kind === 'Pod' && !cluster.ownersOf(object).some(isWorkload);
+  const isBare = (one: KeyedObject) => isBarePod(one, cluster);
   const having = (word: string, test: (one: KeyedObject) => boolean) =>
     subjects.filter((one) => test(one) && objectStatus(one.object)?.word === word);
   const countsOf = (all: readonly KeyedObject[]) => ({
@@ -110,39 +122,52 @@ function healthFacts(subjects: readonly KeyedObject[], result: Result): readonly
   ];
 }
 
+/** The write of the command that has led to this one. */
+const originOf = (write: Write | undefined): Write | undefined =>
+  write === undefined || write.isOwn ? write : originOf(write.cause);
+
+/** What has gone with these records. Another command of the line may have removed more. */
+function dependentsOf(asked: readonly Write[], { writes, cluster }: Result): readonly Write[] {
+  return distinct(writes.filter(isDeletion)).filter((write) => {
+    const origin = originOf(write);
+    const isCaused = origin === undefined || asked.some((one) => isSame(one, origin));
+    return !write.isOwn && isCaused && !latestOf(write, cluster);
+  });
+}
+
+const ownerUidOf = ({ object }: Write): string | undefined => object.metadata.ownerReferences?.[0]?.uid;
+const isEviction = ({ request }: Write): boolean => subresourceOfLabel(request.label) === 'eviction';
+
 function deletionFacts(result: Result): readonly Fact[] {
   const { writes, cluster } = result;
-  const gone = distinct(writes).filter((write) => !latestOf(write, cluster));
   const requests = distinct(writes.filter((write) => write.isOwn && isDeletion(write)));
-  const asked = requests.filter((write) => !latestOf(write, cluster));
-  const created = new Set(gone.filter(({ isOwn, before }) => isOwn && !before).map(uidOf));
-  const [temporary, old] = [true, false].map((is) => asked.filter((one) => created.has(uidOf(one)) === is));
+  const created = new Set(writes.filter(({ isOwn, before }) => isOwn && !before).map(uidOf));
+  const gone = groupBy(
+    requests.filter((write) => !latestOf(write, cluster)),
+    (write) => (created.has(uidOf(write)) ? 'temporary' : isEviction(write) ? 'evicted' : 'deleted'),
+  );
+  const asked = gone.get('deleted') ?? [];
+  const owners = new Set(asked.map(ownerUidOf));
   const successors = writes.filter(
-    (one) => isPod(one) && !one.isOwn && !one.before && latestOf(one, cluster),
+    (one) => isPod(one) && !one.isOwn && !one.before && owners.has(ownerUidOf(one)) && latestOf(one, cluster),
   );
   const pods = keptPodsOf(result).length;
   const isOne = (kind: string) => asked.length === 1 && asked[0]?.object.kind === kind;
   const names = [
-    ['evicted', asked.some(({ request }) => subresourceOfLabel(request.label) === 'eviction')],
     ['replaced', asked.every(isPod) && successors.length === asked.length],
     ['unregistered', isOne('Node')],
     ['unexposed', isOne('Service') && pods > 0 && !writes.some(isPod)],
   ] as const;
   const name = names.find(([, applies]) => applies)?.[0] ?? 'deleted';
   // "Pod demo is deleted" would be false of the Pod that has the name now.
-  const isSuperseded = (one: Write) =>
-    name !== 'replaced' && name !== 'evicted' && cluster.index.get(one.key) !== undefined;
-  const superseded = (old ?? []).filter(isSuperseded);
-  const others = gone.length - asked.length;
+  const superseded = asked.filter((one) => name !== 'replaced' && cluster.index.get(one.key) !== undefined);
+  const named = asked.filter((one) => !superseded.includes(one));
+  const others = countOf(dependentsOf(named, result).map((one) => finalEvidenceOf(one, result)));
   return [
-    ...fact(
-      name,
-      (old ?? []).filter((one) => !isSuperseded(one)),
-      result,
-      { others: superseded.length > 0 ? 0 : others, pods },
-    ),
+    ...fact('evicted', gone.get('evicted') ?? [], result),
+    ...fact(name, named, result, { pods }, { others }),
     ...fact('superseded', superseded, result),
-    ...fact('temporary', temporary ?? [], result),
+    ...fact('temporary', gone.get('temporary') ?? [], result),
   ];
 }
 
@@ -150,11 +175,12 @@ export const isCordoned = (node: KubeObject | undefined): boolean =>
   (node?.['spec'] as { readonly unschedulable?: boolean } | undefined)?.unschedulable === true;
 
 function cordonFacts(own: readonly Write[], result: Result): readonly Fact[] {
-  const nodes = own.filter(
-    ({ object, before, after }) =>
-      object.kind === 'Node' && after && isCordoned(before) !== isCordoned(after),
-  );
-  return fact(isCordoned(nodes[0]?.after) ? 'cordoned' : 'uncordoned', nodes, result);
+  const nodes = groupBy(own, (write) => {
+    const node = write.object.kind === 'Node' ? latestOf(write, result.cluster) : undefined;
+    if (!node || isCordoned(node) === isCordoned(write.before)) return undefined;
+    return isCordoned(node) ? 'cordoned' : 'uncordoned';
+  });
+  return [...nodes].flatMap(([name, some]) => (name ? fact(name, some, result) : []));
 }
 
 const DECISIONS = [
@@ -189,15 +215,9 @@ function accessFacts(own: readonly Write[], result: Result): readonly Fact[] {
       [verbs, resources, apiGroups].every((list) => list?.includes('*')),
     );
     const { namespace = '' } = metadata;
-    return fact('granted', [write], result, {
-      kind: subject.kind,
-      name: subject.name,
-      roleKind: roleRef.kind,
-      role: roleRef.name,
-      namespace,
-      all: Number(isAll === true),
-      scoped: Number(namespace !== ''),
-    });
+    const scope = { namespace, all: Number(isAll === true), scoped: Number(namespace !== '') };
+    const grant = { kind: subject.kind, name: subject.name, roleKind: roleRef.kind, role: roleRef.name };
+    return fact('granted', [write], result, scope, citedValuesOf(grant, stored(write.key, write.object)));
   });
   const tokens = created.filter((one) => accountOf(latestOf(one, result.cluster)) !== undefined);
   return [...grants.slice(0, 1), ...fact('token', tokens, result)];

@@ -4,6 +4,7 @@ import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { countOf, fact, phrasing, type Variables } from '../../../protocol/cited-text.ts';
 import { deleted, type Evidence, stored } from '../../../protocol/evidence.ts';
 import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
@@ -12,14 +13,18 @@ import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { compareNames } from '../../narration/decision/checks.ts';
 import { endpointsOf, specOf } from '../../story/poses/fields.ts';
+import { wholeNameOf } from '../../story/poses/names.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Command } from '../command/command.ts';
+import { titleOf } from '../parts/title.ts';
 
 export interface Result {
   readonly cluster: Snapshot;
   readonly writes: Writes;
   readonly command: Command | undefined;
+  /** Its picture has no owner beside a Pod, so a generated name stays whole. */
+  readonly hasWholeNames?: boolean;
   readonly t: Translate;
 }
 
@@ -45,6 +50,9 @@ export const isPod = ({ object }: KeyedObject): boolean => object.kind === 'Pod'
 export const isSlice = ({ object }: KeyedObject): boolean => object.kind === 'EndpointSlice';
 export const isDeletion = ({ effect }: Write): boolean => effect === 'mark' || effect === 'remove';
 
+export const isBarePod = (one: KeyedObject, cluster: Snapshot): boolean =>
+  isPod(one) && !cluster.ownersOf(one.object).some(({ object }) => WORKLOAD.test(object.kind));
+
 /** The first entry about each object. */
 export function distinct<One extends KeyedObject>(all: readonly One[]): readonly One[] {
   const seen = new Set<string>();
@@ -66,6 +74,21 @@ export function finalEvidenceOf(record: KeyedObject, { cluster, writes }: Result
   const latest = latestOf(record, cluster);
   if (latest) return stored(record.key, latest);
   return deleted(record.key, (writes.findLast((one) => uidOf(one) === uidOf(record)) ?? record).object);
+}
+
+/** The variables of "Pod web" or "3 Pods". */
+export function variablesOf(records: readonly KeyedObject[], result: Result): Variables {
+  const first = records[0] as KeyedObject;
+  const { kind } = first.object;
+  const evidence = finalEvidenceOf(first, result);
+  const isAlike = records.every(({ object }) => object.kind === kind);
+  const name = result.hasWholeNames && isPod(first) ? wholeNameOf(first.object) : titleOf(first.object);
+  return {
+    n: countOf(records.map((one) => finalEvidenceOf(one, result))),
+    kind: fact(kind, evidence),
+    kinds: phrasing(pluralOf(isAlike ? kind : undefined, result.t)),
+    name: fact(name, evidence),
+  };
 }
 
 export const containersOf = ({ status }: Pod) => [

@@ -6,9 +6,11 @@ import { isolates } from '../../../kube/api/network-policy.ts';
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import { allOf, observed } from '../../../protocol/evidence.ts';
+import { fact } from '../../../protocol/cited-text.ts';
+import { allOf, observed, stored } from '../../../protocol/evidence.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
+import { podKeyOf } from '../../forms/parts/pods.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { diagnosisAt } from '../../narration/diagnosis-at.ts';
 import type { ReplayStep } from '../../narration/story-step.ts';
@@ -16,7 +18,6 @@ import type { Sketch } from '../../shapes/sketch.ts';
 import type { Episode } from '../../story/episode.ts';
 import { verbOf } from '../../story/motions/sender.ts';
 import { issuesToken } from '../../story/motions/write-caption.ts';
-import { nameOf } from '../../story/poses/names.ts';
 import type { DrawnStep, StageStep } from '../../story/stage-step.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
 import { statusText } from '../../trace/api-requests/status-text.ts';
@@ -55,6 +56,9 @@ const netWritesOf = (writes: readonly Write[]): readonly Write[] =>
   }));
 
 const deedOf = ({ before, after }: Write) => (after ? (before ? 'update' : 'create') : 'delete');
+
+const isRecreated = ({ before, after }: Write): boolean =>
+  before !== undefined && after !== undefined && before.metadata.uid !== after.metadata.uid;
 
 /** A kubelet stops a Pod whose record is removed at once. */
 const isOnNode = ({ object }: Write): boolean =>
@@ -111,7 +115,7 @@ function writeCaptionOf(scene: Scene) {
   const [deed = 'update', other] = new Set(writes.map(deedOf));
   const [topic, second] = new Set(writes.map((write) => topicOf(write, scene)));
   const part = second === undefined ? PARTS[topic ?? ''] : undefined;
-  const name = other ? 'write' : (part ?? deed);
+  const name = writes.every(isRecreated) ? 'recreate' : other ? 'write' : (part ?? deed);
   const isSecret = writesSecrets(scene);
   const why = name === 'annotations' || name === 'delete' ? name : isSecret ? 'secret' : 'write';
   return caption(`stored.${name}`, `stored.${why}`, paramsOf(writes, scene));
@@ -182,7 +186,7 @@ function trafficEndingOf(scene: Scene): Ending | undefined {
   const [, now = []] = policies;
   const isFreed = flows.some((flow) => isChanged(flow) && now.every((one) => !isolates(one, pod, flow.type)));
   const why = now.length === 0 ? 'open' : isFreed ? 'direction' : now.length > 1 ? 'added' : 'isolated';
-  const name = appOf(pod).name;
+  const name = fact(appOf(pod).name, stored(podKeyOf(pod), pod));
   return {
     ...caption(`stored.traffic.${isOpened === undefined ? 'same' : change}`, `stored.traffic.${why}`, {
       name,
@@ -198,14 +202,6 @@ function placementEndingOf(scene: Scene): Ending | undefined {
   return {
     ...placementCaptionOf(placement, scene),
     draw: (sketch, bar) => drawPlacement(sketch, placement, scene, others, bar),
-  };
-}
-
-/** These pictures have no owner beside a record, so its name stays whole. */
-function withFullNames(verdict: Verdict, [{ object }]: Writes): Verdict {
-  return {
-    ...verdict,
-    headline: verdict.headline.replace(` ${nameOf(object)} `, () => ` ${object.metadata.name} `),
   };
 }
 
@@ -255,8 +251,8 @@ export function storedStory(episode: Episode, command: Command, t: Translate): S
   const scene = { cluster: clusterAt(trace, untilUs), writes, chosen, t };
   if (!writes.every((write) => isInert(write, scene)) || isDown(scene.cluster, 'kube-controller-manager'))
     return undefined;
-  const result = { cluster: scene.cluster, writes: all as Writes, command, t };
-  const verdict = withFullNames(verdictOf(result), result.writes);
+  const result = { cluster: scene.cluster, writes: all as Writes, command, hasWholeNames: true, t };
+  const verdict = verdictOf(result);
   if (verdict.refusal || (verdict.trouble && verdict.trouble.name !== 'unserved')) return undefined;
   const [view, traffic, words] = [viewOf(scene, command), trafficEndingOf(scene), writeCaptionOf(scene)];
   // A token Secret has its token only at the end.
