@@ -121,7 +121,7 @@ const dataIn = (value: string): readonly string[] =>
 
 function problemOf(word: string, evidence: Evidence | undefined, picture: Picture): string | undefined {
   if (evidence === undefined) return `"${word}" has no evidence`;
-  const has = /^\d+(?:\.\d+)?$/.test(word) ? hasNumber : hasName;
+  const has = /^\+?\d+(?:\.\d+)?$/.test(word) ? hasNumber : hasName;
   return has(word, evidence, picture) ? undefined : `what it cites does not have "${word}"`;
 }
 

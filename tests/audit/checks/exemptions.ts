@@ -14,4 +14,15 @@ export const EXEMPTIONS: readonly Exemption[] = [
     pattern: / kubeconfig$/,
     reason: 'The card shows the kubeconfig that every cluster starts with, which the trace does not record.',
   },
+  {
+    check: 'captions',
+    pattern: / replay\.read\.unset\.what \{field\}$/,
+    reason: 'The caption names a field that the cited object lacks.',
+  },
+  {
+    check: 'captions',
+    pattern: / replay\.catalog\.moved\.why \{served\}$/,
+    reason:
+      "A built-in kind's API version is in the body of a discovery response, which the trace does not record.",
+  },
 ];

@@ -1,4 +1,5 @@
 /** What kube-apiserver knows about itself: discovery, OpenAPI schemas, its version and other paths. One click. */
+import { fact } from '../../../protocol/cited-text.ts';
 import { type Calls, citeRequests, citeResponses } from '../command/call-evidence.ts';
 import { resultOf } from '../../../protocol/program-call.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -10,7 +11,7 @@ import { firstOf } from '../parts/first-of.ts';
 import { linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
 import { terminalOf } from '../parts/processing.ts';
-import { answeredAtUs, clientOf, type Picture } from '../parts/shot.ts';
+import { answeredAtUs, citedClientOf, type Picture } from '../parts/shot.ts';
 import { caption } from '../parts/texts.ts';
 import { absencePill } from '../parts/trails.ts';
 import { discoveryListing, preliminaryListing, unknownKindListing } from './discovery.ts';
@@ -66,7 +67,7 @@ function pathListing(call: Call, exchange: Exchange, lines: readonly OutputLine[
             ...(server && / Version: /.test(line.text) && { note: t('replay.catalog.builtIn') }),
           },
     ),
-    ...caption(`catalog.${name}`, `catalog.${name}`, { client: clientOf(exchange), path }),
+    ...caption(`catalog.${name}`, `catalog.${name}`, { path: fact(path, citeRequests([call])) }),
   };
 }
 
@@ -83,15 +84,17 @@ export const catalogPicture: Picture = (exchange, command, t) => {
   const [cluster, lines, client] = [
     clusterAt(command.trace, atUs),
     linesOf(exchange.output),
-    clientOf(exchange),
+    citedClientOf(exchange, command),
   ];
   const topic = topicOf(last);
   // Other programs ask for these paths only to prepare their own work.
   const isAsked = /^kubectl (?:get|version)$/.test(program) && ('raw' in run.flags || topic === 'version');
   const why = resultOf(run, 'not-simulated') ? 'read.limit' : 'catalog.preliminary';
-  const listing: Listing = unknownKindListing(run, lines, cluster, t) ??
+  const listing: Listing = unknownKindListing(exchange, command, lines, cluster, t) ??
     (isAsked ? pathListing(last, exchange, lines, t) : undefined) ??
-    (topic === 'openapi' ? schemaListing(run, lines, t) : discoveryListing(run, lines, cluster, t)) ?? {
+    (topic === 'openapi'
+      ? schemaListing(exchange, command, lines, t)
+      : discoveryListing(run, lines, cluster, t)) ?? {
       ...(topic === 'discovery'
         ? preliminaryListing(lines, cluster, t)
         : pathListing(last, exchange, lines, t)),

@@ -3,9 +3,13 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import { apiVersionOf } from '../../../kube/json/value.ts';
 import { type Resource, resources } from '../../../kube/kinds/kinds.ts';
 import type { Definition } from '../../../kube/schema/custom-resources/definition.ts';
+import type { Cited } from '../../../protocol/evidence.ts';
+import { countOf, fact } from '../../../protocol/cited-text.ts';
 import { resultsOf } from '../../../protocol/program-call.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import { type Calls, citeResponses, citeResult } from '../command/call-evidence.ts';
+import type { Command, Exchange } from '../command/command.ts';
 import type { Run } from '../command/runs.ts';
 import { firstOf } from '../parts/first-of.ts';
 import type { OutputLine } from '../parts/output.ts';
@@ -17,7 +21,8 @@ const FAMILIAR = ['pods', 'services', 'nodes', 'deployments', 'jobs', 'ingresses
 const JOINED_MAX = 6;
 const METRICS = 'metrics.k8s.io';
 
-type Served = Pick<Resource, 'group' | 'version' | 'plural' | 'kind'>;
+/** A custom resource cites its definition. */
+type Served = Pick<Resource, 'group' | 'version' | 'plural' | 'kind'> & Partial<Cited>;
 
 const versionOf = ({ group, version }: Served): string => apiVersionOf(group, version);
 
@@ -25,7 +30,7 @@ const versionOf = ({ group, version }: Served): string => apiVersionOf(group, ve
 function groupsAt(cluster: Snapshot): ReadonlyMap<string, readonly Served[]> {
   const custom = cluster.index
     .list<Definition>('customresourcedefinitions.apiextensions.k8s.io')
-    .flatMap(({ object: { spec } }) =>
+    .flatMap(({ key, object: { spec } }) =>
       spec.versions
         .filter(({ served }) => served)
         .map(({ name }) => ({
@@ -33,6 +38,7 @@ function groupsAt(cluster: Snapshot): ReadonlyMap<string, readonly Served[]> {
           version: name,
           plural: spec.names.plural,
           kind: spec.names.kind ?? '',
+          evidence: cluster.evidenceOf(key),
         })),
     );
   const rankOf = ({ plural }: Served) =>
@@ -119,7 +125,8 @@ function briefErrorsOf(lines: readonly OutputLine[]): readonly OutputLine[] {
 
 /** Undefined unless the client has looked for a kind that the server does not have. */
 export function unknownKindListing(
-  run: Run,
+  { run, calls }: Exchange,
+  command: Command,
   lines: readonly OutputLine[],
   cluster: Snapshot,
   t: Translate,
@@ -142,8 +149,9 @@ export function unknownKindListing(
     ],
     'unknown',
   );
-  const missing = [...new Map(unknown.map((one) => [one.name, one.version ?? '']))].map(
-    ([one, own]): Entry => ({
+  const distinct = [...new Map(unknown.map((one) => [one.name, one])).values()];
+  const missing = distinct.map(
+    ({ name: one, version: own = '' }): Entry => ({
       name: one,
       detail: t(own && namesakeOf(one) ? 'replay.catalog.notIn' : 'replay.catalog.notServed', {
         version: own,
@@ -151,6 +159,8 @@ export function unknownKindListing(
       role: 'missing',
     }),
   );
+  const report = citeResult(command, first);
+  const definition = namesake?.evidence ?? citeResponses(calls as Calls);
   const what = version ? 'catalog.unknownVersion' : 'catalog.unknown';
   return {
     ...frameOf(t),
@@ -164,11 +174,11 @@ export function unknownKindListing(
     ),
     lines: briefErrorsOf(lines),
     ...caption(missing.length > 1 ? 'catalog.unknownKinds' : what, `catalog.${why}`, {
-      n: missing.length,
-      name,
-      version,
-      served,
-      kind: namesake?.kind ?? '',
+      n: countOf(distinct.map((one) => citeResult(command, one))),
+      name: fact(name, report),
+      version: fact(version, report),
+      served: fact(served, definition),
+      kind: fact(namesake?.kind ?? '', definition),
     }),
   };
 }

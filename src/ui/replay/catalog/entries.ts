@@ -1,4 +1,5 @@
 /** The things that kube-apiserver serves, as a column of rows. */
+import type { Caption } from '../../../protocol/cited-text.ts';
 import type { Evidence } from '../../../protocol/evidence.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { type Box, type Child, column, row } from '../../diagram/box.ts';
@@ -14,7 +15,6 @@ import {
   tint,
   TONES,
 } from '../../shapes/basics.ts';
-import type { Text } from '../../../protocol/text.ts';
 import { type Contents, fullest, type Room } from '../parts/answer.ts';
 import { listBox } from '../parts/list-box.ts';
 import { isHeader, type OutputLine } from '../parts/output.ts';
@@ -37,7 +37,7 @@ export interface Entry {
 }
 
 /** One kind of answer that needs no stored object. */
-export interface Listing {
+export interface Listing extends Caption {
   readonly title: string;
   readonly entries: readonly Entry[];
   /** The types that the client does not find among the entries. */
@@ -45,8 +45,6 @@ export interface Listing {
   /** Counts the entries that are left out. */
   readonly rest?: (n: number) => string;
   readonly lines: readonly OutputLine[];
-  readonly what: Text;
-  readonly why: Text;
 }
 
 const idOf = ({ name, depth = 0 }: Entry): string => `entry:${depth}:${name}`;

@@ -1,7 +1,10 @@
 /** The OpenAPI schema of a kind, as the path from the kind down to the field that is explained. */
+import { fact } from '../../../protocol/cited-text.ts';
+import { observedAll } from '../../../protocol/evidence.ts';
 import { resultOf } from '../../../protocol/program-call.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import type { Run } from '../command/runs.ts';
+import { citeRun } from '../command/call-evidence.ts';
+import type { Command, Exchange } from '../command/command.ts';
 import { NOISE, type OutputLine } from '../parts/output.ts';
 import { caption } from '../parts/texts.ts';
 import type { Entry, Listing } from './entries.ts';
@@ -17,7 +20,12 @@ const valueAfter = (lines: readonly OutputLine[], label: string): string =>
     .trim() ?? '';
 
 /** Undefined if the output explains no kind. */
-export function schemaListing(run: Run, lines: readonly OutputLine[], t: Translate): Listing | undefined {
+export function schemaListing(
+  { run, output }: Exchange,
+  command: Command,
+  lines: readonly OutputLine[],
+  t: Translate,
+): Listing | undefined {
   const [resource = '', ...path] = run.command === 'kubectl explain' ? (run.args[0]?.split('.') ?? []) : [];
   if (resource === '') return undefined;
   const kind = valueAfter(lines, 'KIND:') || resource;
@@ -54,6 +62,11 @@ export function schemaListing(run: Run, lines: readonly OutputLine[], t: Transla
     return { name, detail, depth: names.length, role: 'other', ...(shown.has(line) && { key: name }) };
   });
   const isShown = ({ key }: Entry) => key !== undefined;
+  const heading = observedAll([output.find(({ text }) => text.includes('KIND:'))]);
+  // Only the kind is printed. The path below it is the program's argument.
+  const cited = names.map((name, depth) => fact(name, (depth === 0 && heading) || citeRun(command, run)));
+  const [last, parent] = cited.toReversed();
+  const variables = { ...(last && { name: last }), ...(parent && { parent }) };
   return {
     title: t('replay.catalog.schema'),
     entries: [...trail, ...children.filter(isShown), ...children.filter((entry) => !isShown(entry))],
@@ -66,7 +79,7 @@ export function schemaListing(run: Run, lines: readonly OutputLine[], t: Transla
       return /^(?:KIND|GROUP|VERSION|FIELDS?|DESCRIPTION):/.test(line.text) ? { ...line, ...own } : line;
     }),
     ...(absent === undefined
-      ? caption('catalog.schema', 'catalog.schema', { name: names.at(-1) ?? '' })
-      : caption('catalog.noField', 'catalog.noField', { name: absent, parent: names.at(-2) ?? '' })),
+      ? caption('catalog.schema', 'catalog.schema', variables)
+      : caption('catalog.noField', 'catalog.noField', variables)),
   };
 }

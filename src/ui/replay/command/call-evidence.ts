@@ -1,7 +1,11 @@
 /** Cites the messages of a command's requests, and the reports of its programs. */
+import { memoizeByIdentity } from '../../../base/collections/memo.ts';
+import { jsonEqual } from '../../../kube/json/value.ts';
+import { fact, type Fact } from '../../../protocol/cited-text.ts';
 import { type Evidence, observed, observedAll } from '../../../protocol/evidence.ts';
 import type { EventId } from '../../../protocol/ids.ts';
-import type { HopEvent } from '../../../protocol/trace.ts';
+import type { ProgramCall, ProgramResult } from '../../../protocol/program-call.ts';
+import type { HopEvent, LogEvent } from '../../../protocol/trace.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import type { Command } from './command.ts';
@@ -11,6 +15,9 @@ export type Calls = readonly [Call, ...Call[]];
 
 export const citeRequests = ([first, ...rest]: Calls): Evidence =>
   observed(first.request, ...rest.map(({ request }) => request));
+
+/** A value of a request, or one that kube-apiserver has found out about it. */
+export const requestFact = (value: string, { request }: Call): Fact<string> => fact(value, observed(request));
 
 /** For reads, watches and reviews, which always have a response: without one, a call is `unanswered`. */
 export const citeResponses = (calls: Calls): Evidence =>
@@ -39,3 +46,21 @@ export function citeReports(command: Command, run: Run, untilUs: number): Eviden
   );
   return observedAll(reports) ?? observed(command.prompt);
 }
+
+const reportersOf = memoizeByIdentity((command: Command): readonly (LogEvent | HopEvent)[] => {
+  const requests = command.exchanges.flatMap(({ allCalls }) => allCalls.map(({ request }) => request));
+  return [...logsOf(command), ...requests].toSorted((a, b) => a.id - b.id);
+});
+
+/** The first log event or request with such a report. Until there is one, the typed line. */
+export const citeReport = (command: Command, test: (call: ProgramCall) => boolean): Evidence =>
+  observed(reportersOf(command).find(({ programs }) => programs?.calls.some(test)) ?? command.prompt);
+
+const invocationOf = ({ command, args, flags }: ProgramCall): unknown => ({ command, args, flags });
+
+/** The report of a program's name, arguments and flags. */
+export const citeRun = (command: Command, run: Run): Evidence =>
+  citeReport(command, (call) => call.id === run.id && jsonEqual(invocationOf(call), invocationOf(run)));
+
+export const citeResult = (command: Command, result: ProgramResult): Evidence =>
+  citeReport(command, ({ results }) => results.some((one) => jsonEqual(one, result)));

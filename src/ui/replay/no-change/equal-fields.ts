@@ -1,7 +1,9 @@
 /** The fields on which a document and a stored object agree, the most informative first. */
 import { ownValue } from '../../../base/lookup.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
-import { resultOf } from '../../../protocol/program-call.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { allOf, type Cited } from '../../../protocol/evidence.ts';
+import { type ProgramResult, resultOf } from '../../../protocol/program-call.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Run } from '../command/runs.ts';
@@ -53,13 +55,20 @@ const CHECKED = {
   paused: /^spec\.paused$/,
 } as const;
 
+/** It cites where its value is stored. */
+interface CheckedField extends EqualField, Cited {
+  /** The client's report that it has checked this field. */
+  readonly result: ProgramResult;
+}
+
 /** The revisions that a rollback can choose from. */
-function revisionsOf(owner: KubeObject, cluster: Snapshot): string {
-  const numbers = cluster.dependentsOf(owner).map(({ object }) => revisionIn(object));
-  return numbers
-    .filter(Boolean)
-    .toSorted((a, b) => a - b)
-    .join(', ');
+function revisionsOf(owner: KeyedObject, cluster: Snapshot): Pick<CheckedField, 'value' | 'evidence'> {
+  const revisions = cluster.dependentsOf(owner.object).filter(({ object }) => revisionIn(object) > 0);
+  const numbers = revisions.map(({ object }) => revisionIn(object));
+  return {
+    value: numbers.toSorted((a, b) => a - b).join(', '),
+    evidence: allOf(cluster.evidenceOf(owner.key), ...revisions.map(({ key }) => cluster.evidenceOf(key))),
+  };
 }
 
 /** The stored field because of which the client stops. */
@@ -68,19 +77,20 @@ export function checkedFieldOf(
   key: string,
   cluster: Snapshot,
   t: Translate,
-): EqualField | undefined {
+): CheckedField | undefined {
   const stored = cluster.get(key);
-  if (stored === undefined) return undefined;
-  const taken = resultOf(run, 'taken-key');
-  if (taken) {
+  const result = resultOf(run, 'taken-key') ?? resultOf(run, 'mismatch');
+  if (stored === undefined || result === undefined) return undefined;
+  const evidence = cluster.evidenceOf(key);
+  if (result.kind === 'taken-key') {
     const entries = stored.metadata[run.command === 'kubectl label' ? 'labels' : 'annotations'] ?? {};
-    return { name: taken.name, value: ownValue(entries, taken.name) ?? '' };
+    return { name: result.name, value: ownValue(entries, result.name) ?? '', evidence, result };
   }
-  const name = resultOf(run, 'mismatch')?.field;
-  if (name === undefined) return undefined;
-  if (name === 'revisions') return { name: t('replay.local.revisions'), value: revisionsOf(stored, cluster) };
+  const name = result.field;
+  if (name === 'revisions')
+    return { name: t('replay.local.revisions'), ...revisionsOf({ key, object: stored }, cluster), result };
   const values = documentOf(stored, stored.kind).flatMap(({ path, value }) =>
     CHECKED[name].test(path) ? String(value) : [],
   );
-  return { name, value: values.join(', ') || t('replay.sent.missing') };
+  return { name, value: values.join(', ') || t('replay.sent.missing'), evidence, result };
 }

@@ -1,6 +1,7 @@
 /** The files that a command has written, and the folder in which it has missed one. */
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { ownValue } from '../../../base/lookup.ts';
+import { factsOf } from '../../../protocol/cited-text.ts';
 import { stateOf } from '../../../protocol/evidence.ts';
 import type { ChangedFile } from '../../../protocol/local-fact.ts';
 import { resultOf } from '../../../protocol/program-call.ts';
@@ -122,9 +123,9 @@ export const kustomizeView: ViewFinder = ({ run: { command }, lines, t }) => {
 /** The selector or the image that the client has copied from the record that it read. */
 function copyOf({ command: { trace, exchanges, prompt }, t }: LocalRun, printed: readonly PrintedLine[]) {
   const cluster = clusterAt(trace, prompt.atUs);
-  const [object] = exchanges.flatMap(({ allCalls }) =>
-    allCalls.flatMap(({ request }) => cluster.get(request.subject) ?? []),
-  );
+  const subjects = exchanges.flatMap(({ allCalls }) => allCalls.map(({ request }) => request.subject));
+  const subject = subjects.find((one) => cluster.get(one)) ?? '';
+  const object = cluster.get(subject);
   const stored = documentOf(object, object?.kind);
   const sourcesOf = (line: PrintedLine) => stored.filter(({ text }) => text === line.text.replace(/^- /, ''));
   const line = printed.find(
@@ -142,7 +143,7 @@ function copyOf({ command: { trace, exchanges, prompt }, t }: LocalRun, printed:
   const marked = { ...line, origin: cluster.colourOf(object) };
   return {
     copied,
-    params: { kind: object.kind, field: copied.name },
+    variables: factsOf({ kind: object.kind, field: copied.name }, cluster.evidenceOf(subject)),
     lines: printed.with(printed.indexOf(line), marked),
   };
 }
@@ -164,7 +165,7 @@ export const generatedView: ViewFinder = (local) => {
   const isSecret = printed.some(({ note }) => note !== undefined);
   const copy = copyOf(local, printed);
   return {
-    ...(copy && { copied: copy.copied, params: copy.params }),
+    ...(copy && { copied: copy.copied, variables: copy.variables }),
     what: file && !isHelm ? 'local.saved' : name,
     why: firstOf<View['why']>(
       [

@@ -1,4 +1,5 @@
 /** The kubeconfig's contexts, clusters or users, with what the command has changed or missed. */
+import { fact, factsOf } from '../../../protocol/cited-text.ts';
 import type {
   ChangedFile,
   KubeconfigRow,
@@ -10,6 +11,7 @@ import { abbreviateHome } from '../../../protocol/terminal.ts';
 import { type Box, column, row, wrapped } from '../../diagram/box.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { bold, INK, inkOf, QUIET, type Scale, TONES, word } from '../../shapes/basics.ts';
+import { citeResult, citeRun } from '../command/call-evidence.ts';
 import { firstOf } from '../parts/first-of.ts';
 import { codeLine, filledSheet, textSizeOf } from './boxes.ts';
 import { type Cell, type Row, rowOf, stamped, struck, tableBox } from './table.ts';
@@ -87,7 +89,8 @@ function captionOf(
   section: Section,
   { before, after }: Kubeconfig,
   isEdit: boolean,
-): Pick<View, 'what' | 'why' | 'params'> {
+  { exit, command, run }: LocalRun,
+): Pick<View, 'what' | 'why' | 'variables'> {
   const isStamp = ({ was }: Cell) => was !== undefined;
   const { look, cells = [] } =
     rows.find((one) => /added|removed/.test(one.look) || one.cells.some(isStamp)) ?? {};
@@ -114,7 +117,12 @@ function captionOf(
     'local.configEntry',
   );
   const [field = '', value = ''] = [COLUMNS[section][cells.findIndex(isStamp)], cells.find(isStamp)?.text];
-  return { what, why, params: { name, field, value, kind: COLUMNS[section][0] } };
+  const variables = {
+    ...factsOf({ name, value, kind: COLUMNS[section][0] }, exit),
+    // The summary's columns have no names, but the command's flags do.
+    field: fact(field, citeRun(command, run)),
+  };
+  return { what, why, variables };
 }
 
 const sectionOf = (command: string): Section =>
@@ -169,34 +177,30 @@ const sheetOf =
       },
     );
 
-function missingEntryOf({ run, t }: LocalRun, kubeconfig: Kubeconfig): View | undefined {
+function missingEntryOf({ command, run, exit, t }: LocalRun, kubeconfig: Kubeconfig): View | undefined {
   const section = sectionOf(run.command);
-  const absent = resultOf(run, 'missing-entry')?.name;
-  if (absent === undefined) return undefined;
+  const result = resultOf(run, 'missing-entry');
+  if (result === undefined) return undefined;
+  const absent = result.name;
   const rows = [...rowsOf(section, kubeconfig, '', t), rowOf('missing', t('replay.local.absent'), absent)];
-  const params = { name: absent, kind: COLUMNS[section][0] };
   return {
     what: 'local.noEntry',
     why: 'local.noEntry',
-    params,
+    variables: { name: fact(absent, citeResult(command, result)), kind: fact(COLUMNS[section][0], exit) },
     culprit: absent,
     draw: sheetOf(kubeconfig, [[section, rows]], t),
   };
 }
 
-function entryView(
-  { fact, run, t }: LocalRun,
-  kubeconfig: Kubeconfig,
-  section: Section,
-  isEdit: boolean,
-): View {
+function entryView(local: LocalRun, kubeconfig: Kubeconfig, section: Section, isEdit: boolean): View {
+  const { command, run, t } = local;
   const active = (isEdit && run.args[0]) || (section === 'contexts' ? kubeconfig.context : '');
   const rows = rowsOf(section, kubeconfig, active, t);
   const draw = sheetOf(kubeconfig, [[section, rows]], t);
-  const [copy] = fact.files;
+  const [copy] = local.fact.files;
   if (copy && !isEdit)
     return { what: 'local.configSaved', why: 'local.config', hasOutput: true, draw: withCopy(draw, copy, t) };
-  const view = { ...captionOf(rows, section, kubeconfig, isEdit), draw };
+  const view = { ...captionOf(rows, section, kubeconfig, isEdit, local), draw };
   // The summary has no values of credentials or TLS settings, so the flags say what was set.
   const field = Object.keys(run.flags).find((name) => /^(?:token|client-|certificate-|insecure-)/.test(name));
   if (field === undefined || view.what !== 'local.entrySame') return view;
@@ -206,22 +210,22 @@ function entryView(
     [[section, rows.map((one) => (one.look === 'active' ? { ...one, ...set } : one))]],
     t,
   );
-  return { ...view, what: 'local.entrySet', params: { ...view.params, name: active, field }, draw: sheet };
+  const variables = { ...view.variables, ...factsOf({ name: active, field }, citeRun(command, run)) };
+  return { ...view, what: 'local.entrySet', variables, draw: sheet };
 }
 
 export const kubeconfigView: ViewFinder = (local) => {
   const {
-    fact,
+    fact: { kubeconfig, files },
     run: { command },
     error,
     t,
   } = local;
-  const { kubeconfig } = fact;
   if (kubeconfig === undefined) return undefined;
   if (error !== '') return missingEntryOf(local, kubeconfig);
   if (!command.includes(' config ')) return undefined;
   const [section, isEdit] = [sectionOf(command), / (?:use|set|delete|rename)-/.test(command)];
-  if (!isEdit && !command.includes('context') && fact.files.length === 0) {
+  if (!isEdit && !command.includes('context') && files.length === 0) {
     // A context begins with its own name, and those of its cluster and its user.
     const used = entryOf(kubeconfig.after.contexts, kubeconfig.context) ?? [];
     const tables = SECTIONS.map((one, i) => [one, rowsOf(one, kubeconfig, used[i] ?? '', t)] as const);

@@ -1,10 +1,12 @@
 /** What a real command would go on to do, and where the model stops. */
+import { fact } from '../../../protocol/cited-text.ts';
 import { resultOf, resultsOf } from '../../../protocol/program-call.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
 import { panel } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { clipped, icon, INK, inkOf, type Scale, TONES, word } from '../../shapes/basics.ts';
 import { kubectlSpecOf } from '../command/arguments.ts';
+import { citeResult } from '../command/call-evidence.ts';
 import { filledSheet, textSizeOf } from './boxes.ts';
 import { progressOf, type Stage } from './progress-view.ts';
 import { chipsBox, rowOf, tableBox } from './table.ts';
@@ -58,14 +60,13 @@ function flagView(flag: string, command: string, t: Translate): View {
   return {
     what: 'local.unsupportedFlag',
     why: 'local.unsupported',
-    params: { word: flag },
     isLimit: true,
     culprit: flag,
     draw,
   };
 }
 
-export const limitView: ViewFinder = ({ run, error, t }) => {
+export const limitView: ViewFinder = ({ command: line, run, error, t }) => {
   const { command } = run;
   const gaps = resultsOf(run, 'not-simulated');
   if (error === '' || gaps.length === 0) return undefined;
@@ -86,9 +87,11 @@ export const limitView: ViewFinder = ({ run, error, t }) => {
       showsReads: true,
       draw: progressOf(['read', 'edit', 'patch'], 1, 'stops', t),
     };
-  const name = gaps.find((gap) => gap.name)?.name ?? (command.includes(' ') ? '' : command);
+  const named = gaps.find((gap) => gap.name);
+  const name = named?.name ?? (command.includes(' ') ? '' : command);
   const culprit = name.split(' ').at(-1) ?? '';
-  if (culprit.startsWith('-') && command !== '') return flagView(culprit, command, t);
+  if (named && culprit.startsWith('-') && command !== '')
+    return { ...flagView(culprit, command, t), variables: { word: fact(culprit, citeResult(line, named)) } };
   const stages = UNSUPPORTED_STAGES.find(([pattern]) => pattern.test(name))?.[1] ?? ['run'];
   // The arrow from a word could end on another stage.
   const view = { isLimit: true, culprit: stages.length > 1 ? '' : culprit };

@@ -1,15 +1,19 @@
 /** What a command that sends nothing has changed in its shell, or among the services of its machine. */
+import { type Evidence, stateOf } from '../../../protocol/evidence.ts';
 import { abbreviateHome, type FileListing, HOME } from '../../../protocol/terminal.ts';
 import { partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
+import { citeRun } from '../command/call-evidence.ts';
 import type { Command } from '../command/command.ts';
 import type { Run } from '../command/runs.ts';
 
 export interface LocalEffects {
   /** The machine that ran the command. Empty for the terminal's own. */
   readonly machine: string;
+  /** Of that name. */
+  readonly evidence: Evidence;
   readonly shell: readonly Field[];
   /** The components on the machine that it has stopped or started. */
   readonly services: readonly Field[];
@@ -69,9 +73,14 @@ export function localEffectsOf(command: Command, run: Run): LocalEffects {
     shellStateAt(command, exit?.atUs ?? prompt.atUs),
   ];
   const machine = end.machine || run.machine || start.machine;
-  if (exit?.text !== '0') return { machine, shell: [], services: [] };
+  const evidence =
+    run.machine === machine
+      ? citeRun(command, run)
+      : stateOf(KUBECTL, end.machine ? (exit ?? prompt).atUs : prompt.atUs - 1);
+  if (exit?.text !== '0') return { machine, evidence, shell: [], services: [] };
   return {
     machine,
+    evidence,
     shell: start.machine === end.machine ? shellChangesOf(command, start.cwd, end.cwd) : [],
     services: serviceChangesOf(command, machine),
   };

@@ -1,7 +1,8 @@
 /** A command that does its work, or fails, without asking the cluster to change anything. */
-import { type Evidence, observed, observedAll } from '../../../protocol/evidence.ts';
+import { fact, type Fact, factsOf, type Variables } from '../../../protocol/cited-text.ts';
+import { citeResult } from '../command/call-evidence.ts';
+import { type Evidence, observed, observedAll, stateOf } from '../../../protocol/evidence.ts';
 import type { EventId } from '../../../protocol/ids.ts';
-import type { Text } from '../../../protocol/text.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { isApiRequest } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -14,7 +15,7 @@ import { firstOf } from '../parts/first-of.ts';
 import { linesOf, NOISE, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
 import { isPassedOn } from '../parts/processing.ts';
-import { answeredAtUs, clientOf, type Picture } from '../parts/shot.ts';
+import { answeredAtUs, citedClientOf, type Picture } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { checkedFieldOf } from './equal-fields.ts';
 import { filesView, generatedView, kustomizeView, missingFileView, syntaxView } from './file-view.ts';
@@ -25,7 +26,6 @@ import { type Local, localDrawing } from './local-step.ts';
 import { progressView } from './progress-view.ts';
 import { proxyDrawing } from './proxy.ts';
 import { chartView, repositoryView } from './repository-view.ts';
-import { storedRecordOf } from './request.ts';
 import { helpView, programView, usageView } from './usage-view.ts';
 import { type LocalRun, NO_FACT, type View, type ViewFinder } from './view.ts';
 
@@ -128,10 +128,10 @@ function runOf(exchange: Exchange, command: Command, t: Translate): LocalRun {
   const notices = error === '' ? output.filter((one) => isGapNotice(one, command)) : [];
   const lines = linesOf(output.filter((one) => !notices.includes(one)));
   const has = (kind: string) => exchange.allCalls.some((call) => call.kind === kind);
-  const fact = command.exit?.local ?? NO_FACT;
   return {
     command,
-    fact,
+    fact: command.exit?.local ?? NO_FACT,
+    exit: observed(command.exit ?? command.prompt),
     run,
     lines:
       error === ''
@@ -166,17 +166,33 @@ function captionOf(local: Local): Pick<View, 'what' | 'why'> {
 }
 
 /** The stored field that the client has checked. */
-function mismatchOf({ reads: [read], run, cluster, t }: Local): Text['params'] {
+function mismatchOf({ reads: [read], run, cluster, t }: Local, command: Command): Variables | undefined {
   const key = read?.request.subject ?? '';
   const [object, field] = [cluster.get(key), checkedFieldOf(run, key, cluster, t)];
-  return (
-    object &&
-    field && { kind: object.kind, name: object.metadata.name ?? '', field: field.name, value: field.value }
-  );
+  if (!object || !field) return undefined;
+  return {
+    ...factsOf({ kind: object.kind, name: object.metadata.name ?? '' }, cluster.evidenceOf(key)),
+    field: fact(field.name, citeResult(command, field.result)),
+    value: fact(field.value, field.evidence),
+  };
 }
 
-const clientNameOf = (exchange: Exchange): string =>
-  resultOf(exchange.run, 'shell-error') ? 'bash' : clientOf(exchange).slice(0, 20) || 'shell';
+function programOf(exchange: Exchange, command: Command, t: Translate): Fact<string> {
+  const error = resultOf(exchange.run, 'shell-error');
+  if (error) return fact('bash', citeResult(command, error));
+  const { value, evidence } = citedClientOf(exchange, command);
+  return fact(value.slice(0, 20) || t('replay.local.shellName'), evidence);
+}
+
+function machineVariablesOf({ effects, peer, peerCall, cluster }: Local): Variables {
+  const { machine, evidence, services } = effects;
+  const service = services[0]?.name;
+  return {
+    machine: fact(machine, evidence),
+    ...(peerCall && { peer: fact(peer, peerCall) }),
+    ...(service && { service: fact(service, stateOf(`${service}/${machine}`, cluster.us)) }),
+  };
+}
 
 /** The file that a lone `cat` prints, or empty. */
 const sourceOf = ({ runs: [only, other] }: Command): string =>
@@ -191,10 +207,6 @@ function reportOf(
   const isInExit = exit?.local !== undefined || shell.length + services.length > 0;
   return observed(prompt, ...output, exit && isInExit ? exit : undefined);
 }
-
-/** A caption may quote the record that the client has read, which a phone does not draw. */
-const recordsOf = ({ reads, cluster }: Local): readonly Evidence[] =>
-  reads.flatMap(({ request }) => storedRecordOf(request.subject, cluster)?.evidence ?? []);
 
 export const localPicture: Picture = (exchange, command, t) => {
   const { allCalls, run } = exchange;
@@ -212,14 +224,14 @@ export const localPicture: Picture = (exchange, command, t) => {
   const view = VIEWS.reduce<View | undefined>((found, find) => found ?? find(work), undefined);
   const hasWritten = work.sent === 'writes';
   const onward = onwardOf(exchange, command);
-  const program = clientNameOf(exchange);
+  const program = programOf(exchange, command, t);
   const line = command.prompt.text.trim();
   const local: Local = {
     cluster: clusterAt(command.trace, atUs),
     t,
     run,
     report,
-    program,
+    program: program.value,
     command: effects.machine === '' ? line : line.replace(/^ssh \S+ +/, ''),
     lines,
     error,
@@ -236,21 +248,13 @@ export const localPicture: Picture = (exchange, command, t) => {
     isPiped: isPassedOn(exchange),
   };
   const { what, why } = captionOf(local);
-  const mismatch = what === 'local.checked' && mismatchOf(local);
-  const params = {
-    ...mismatch,
-    program,
-    machine: effects.machine,
-    peer: local.peer,
-    service: effects.services[0]?.name ?? '',
-    ...view?.params,
-  };
+  const mismatch = what === 'local.checked' && mismatchOf(local, command);
+  const variables = { ...mismatch, ...machineVariablesOf(local), program, ...view?.variables };
   return [
     {
       atUs,
       chapter: 'local',
-      ...caption(mismatch ? 'local.mismatch' : what, why, params),
-      evidence: [report, ...recordsOf(local)],
+      ...caption(mismatch ? 'local.mismatch' : what, why, variables),
       draw: localDrawing(local),
     },
   ];

@@ -1,5 +1,7 @@
 /** A rejected request: what was sent, the stage that rejected it, and the error. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { countOf, factsOf, phrasing, type Variables } from '../../../protocol/cited-text.ts';
+import { citeResponses, requestFact } from '../command/call-evidence.ts';
 import type { Run } from '../command/runs.ts';
 import { observed } from '../../../protocol/evidence.ts';
 import type { FaultyField, RefusalKind } from '../../../protocol/refusal-cause.ts';
@@ -16,7 +18,7 @@ import type { Command, Exchange } from '../command/command.ts';
 import { linesOf } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
 import { commandBox, outputBox, type Terminal } from '../parts/terminal.ts';
-import { clientOf, type Picture, type Shot } from '../parts/shot.ts';
+import { citedClientOf, type Picture, type Shot } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { chainBox } from './access-chain.ts';
 import { ANSWERED_AT, attributesBox, documentBox, type Message, messageBox } from './boxes.ts';
@@ -181,11 +183,15 @@ function severalOf(
   };
 }
 
-const namesOf = ({ call }: Rejection, t: Translate) => ({
-  user: shortUser(call.facts?.user ?? ''),
-  name: objectNameOf(call),
-  kind: missingKindOf(call) || t('replay.rejected.record'),
-});
+function variablesOf(call: Call, wanted: string, field: string, t: Translate): Variables {
+  const kind = missingKindOf(call);
+  return {
+    ...factsOf({ name: objectNameOf(call), field, code: call.code }, citeResponses([call])),
+    user: requestFact(shortUser(call.facts?.user ?? ''), call),
+    wanted: requestFact(wanted, call),
+    kind: kind === '' ? phrasing(t('replay.rejected.record')) : requestFact(kind, call),
+  };
+}
 
 function shotOf(group: readonly Rejection[], exchange: Exchange, command: Command, t: Translate): Shot {
   const [rejection] = group as [Rejection];
@@ -196,27 +202,28 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
   const chain = facts && cause === 'authorization' ? chainOf(facts, wanted, cluster, t) : [];
   const sent = markedOf(rejection, cluster, exchange.run, t);
   const field = fieldNameOf(rejection, sent);
-  const client = clientOf(exchange);
-  const params = { ...namesOf(rejection, t), client, field, wanted, code, n: group.length };
+  const client = citedClientOf(exchange, command);
   const several = severalOf(group, t);
   const calls = group.map((one) => one.call);
+  const n = countOf(calls.map((one) => citeResponses([one])));
+  const variables = { ...variablesOf(call, wanted, field, t), client, n };
   const isDeletion = request.verb === 'DELETE' && cause === 'missing';
   const isTolerated = isDeletion && exchange.run.exitCode === 0;
   const { content, stored } = several ?? {
     content: contentOf(sent, messageOf(call, linesOf(exchange.output))),
     stored: storedOf(call, cause, sent, cluster, t),
   };
-  const typed = { name: client, command: command.prompt.text };
+  const typed = { name: client.value, command: command.prompt.text };
   const why = isTolerated ? 'rejected.tolerated' : whyOf(cause, chain, sent);
   const last = calls.at(-1) ?? call;
   return {
     atUs: (last.response ?? last.request).dueAtUs,
     chapter: 'answer',
-    ...caption(several ? 'rejected.allMissing' : whatOf(rejection, field), why, params),
+    ...caption(several ? 'rejected.allMissing' : whatOf(rejection, field), why, variables),
     draw: stagesDrawing({
       cluster,
       t,
-      client,
+      client: client.value,
       states,
       last: stage,
       note: t(`replay.rejected.${cause}.note`),

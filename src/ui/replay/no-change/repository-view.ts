@@ -1,9 +1,11 @@
 /** Helm's list of chart repositories, with the one that the command adds, uses or misses. */
 import { ownValue } from '../../../base/lookup.ts';
+import { fact } from '../../../protocol/cited-text.ts';
 import type { ChartRepository } from '../../../protocol/local-fact.ts';
 import { resultOf, resultsOf } from '../../../protocol/program-call.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { callsIn } from '../../trace/program-calls.ts';
+import { citeResult } from '../command/call-evidence.ts';
 import { firstOf } from '../parts/first-of.ts';
 import { type Chip, chipSheet, type Look, type Row, rowOf, tableSheet } from './table.ts';
 import { type LocalRun, type Remote, type View, type ViewFinder } from './view.ts';
@@ -26,10 +28,11 @@ const chartsOf = ({ charts, chartCount }: ChartRepository): readonly string[] =>
   ...(chartCount > charts.length ? [`+${chartCount - charts.length}`] : []),
 ];
 
-function noChartOf({ run, t }: LocalRun, all: readonly ChartRepository[]): View | undefined {
-  const { name: chart = '', repository: owner } = resultOf(run, 'missing-chart') ?? {};
-  const repository = all.find(({ name }) => name === owner);
-  if (repository === undefined) return undefined;
+function noChartOf({ command, run, t }: LocalRun, all: readonly ChartRepository[]): View | undefined {
+  const result = resultOf(run, 'missing-chart');
+  const repository = all.find(({ name }) => name === result?.repository);
+  if (result === undefined || repository === undefined) return undefined;
+  const chart = result.name;
   const isLimit = resultOf(run, 'not-simulated') !== undefined;
   const chips: readonly Chip[] = [
     { text: chart, look: isLimit ? 'limit' : 'missing' },
@@ -38,7 +41,7 @@ function noChartOf({ run, t }: LocalRun, all: readonly ChartRepository[]): View 
   return {
     what: 'local.noChart',
     why: isLimit ? 'local.builtIn' : 'local.noChart',
-    params: { name: chart },
+    variables: { name: fact(chart, citeResult(command, result)) },
     culprit: chart,
     isLimit,
     draw: chipSheet('file', t('replay.local.indexOf', { name: repository.name }), chips, t),
@@ -46,7 +49,7 @@ function noChartOf({ run, t }: LocalRun, all: readonly ChartRepository[]): View 
 }
 
 function failureOf(local: LocalRun, all: readonly ChartRepository[]): View | undefined {
-  const { run, t } = local;
+  const { command, run, t } = local;
   const listWith = (last: Row) => drawingOf([...all.map((one) => entryOf(one, 'plain')), last], t);
   const [added = '', address = ''] = run.args;
   const blocked = resultOf(run, 'blocked-download')?.url;
@@ -58,13 +61,14 @@ function failureOf(local: LocalRun, all: readonly ChartRepository[]): View | und
       remote: { urls: [blocked], contents: [], state: 'blocked' },
       draw: listWith(entryOf({ name: added, url: address }, 'limit', t('replay.local.notAdded'))),
     };
-  const name = resultOf(run, 'missing-repository')?.name;
-  if (name === undefined) return undefined;
+  const result = resultOf(run, 'missing-repository');
+  if (result === undefined) return undefined;
+  const { name } = result;
   const url = blockedEarlier(local, name);
   return {
     what: 'local.noRepo',
     why: url === undefined ? 'local.noRepo' : 'local.neverAdded',
-    params: { name },
+    variables: { name: fact(name, citeResult(command, result)) },
     culprit: name,
     isLimit: url !== undefined,
     draw: listWith(
@@ -115,9 +119,9 @@ export const chartView: ViewFinder = ({ run, lines, error, t }) => {
 };
 
 export const repositoryView: ViewFinder = (local) => {
-  const { fact, run, error, t } = local;
-  if (fact.repositories === undefined) return undefined;
-  const { before, after } = fact.repositories;
+  const { run, exit, error, t } = local;
+  if (local.fact.repositories === undefined) return undefined;
+  const { before, after } = local.fact.repositories;
   if (error !== '') return failureOf(local, after) ?? noChartOf(local, after);
   if (!/^helm (?:repo|search) /.test(run.command)) return undefined;
   const isIn = (list: readonly ChartRepository[], { name, url }: ChartRepository) =>
@@ -147,7 +151,7 @@ export const repositoryView: ViewFinder = (local) => {
   return {
     what,
     why: what === 'local.search' ? what : 'local.repo',
-    params: { name: (added ?? removed[0])?.name ?? '' },
+    variables: { name: fact((added ?? removed[0])?.name ?? '', exit) },
     remote: sources.length > 0 ? remoteOf(sources) : undefined,
     draw: drawingOf(
       [...rows, ...removed.map((one) => entryOf(one, 'removed', t('replay.local.removed')))],

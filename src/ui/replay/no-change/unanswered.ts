@@ -27,7 +27,7 @@ import {
 import { cueOf, type Drawing } from '../../shapes/sketch.ts';
 import { linesOf } from '../parts/output.ts';
 import { clusterAt, drawPlaces, foldedNodesWidthOf, isDown } from '../parts/places.ts';
-import { answeredAtUs, clientOf, type Picture } from '../parts/shot.ts';
+import { answeredAtUs, citedClientOf, type Picture } from '../parts/shot.ts';
 import { clientPanel, commandBox } from '../parts/terminal.ts';
 import { caption } from '../parts/texts.ts';
 import { REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
@@ -156,13 +156,13 @@ const drawingOf =
 export const unansweredPicture: Picture = (exchange, command, t) => {
   const atUs = answeredAtUs(exchange, command);
   const error = linesOf(exchange.output).findLast(({ isError }) => isError)?.text ?? '';
-  const client = clientOf(exchange);
+  const client = citedClientOf(exchange, command);
   const { failure = 'silent', address = '' } = resultsOf(exchange.run, 'no-connection').at(-1) ?? {};
   const report = observed(command.prompt, ...exchange.output);
   const attempt = {
     cluster: clusterAt(command.trace, atUs),
     t,
-    client,
+    client: client.value,
     command: command.prompt.text,
     failure,
     error,

@@ -1,6 +1,7 @@
 /** A command that finds the cluster already as it wants it. */
 import { isObject, type KubeObject } from '../../../kube/json/value.ts';
 import type { Node } from '../../../kube/types/node.ts';
+import { countOf } from '../../../protocol/cited-text.ts';
 import { allOf, type Evidence, observed } from '../../../protocol/evidence.ts';
 import { effectOf } from '../../cluster-model/objects/effect.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -8,7 +9,7 @@ import { evidenceAt } from '../../trace/evidence-at.ts';
 import type { Command, Exchange } from '../command/command.ts';
 import { linesOf } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
-import { answeredAtUs, clientOf, type Picture } from '../parts/shot.ts';
+import { answeredAtUs, citedClientOf, type Picture } from '../parts/shot.ts';
 import { caption } from '../parts/texts.ts';
 import { TONES } from '../../shapes/basics.ts';
 import { type Call, resourceKeyOf } from '../../cluster-model/messages/calls.ts';
@@ -84,12 +85,12 @@ export const unchangedPicture: Picture = (exchange, command, t) => {
   );
   const records = [...new Set(keys)].flatMap((key) => storedRecordOf(key, cluster) ?? []);
   const only = records.length === 1 ? cluster.get(records[0]?.key ?? '') : undefined;
-  const client = clientOf(exchange);
+  const client = citedClientOf(exchange, command);
   const versions = records.map(({ evidence }) => evidence);
   const draw = compareDrawing({
     cluster,
     t,
-    client,
+    client: client.value,
     isApply,
     hasPatches: patches.length > 0,
     source: isApply ? (fileOf(exchange.run) ?? t('replay.unchanged.file')) : t('replay.unchanged.arguments'),
@@ -111,7 +112,10 @@ export const unchangedPicture: Picture = (exchange, command, t) => {
     ),
   });
   const name = isApply ? 'unchanged.apply' : 'unchanged.command';
-  const texts = caption(name, patches.length > 0 ? 'unchanged.patched' : name, { client, n: records.length });
+  const texts = caption(name, patches.length > 0 ? 'unchanged.patched' : name, {
+    client,
+    n: countOf(versions),
+  });
   return [{ atUs, chapter: 'answer', ...texts, subjects: records.slice(0, 1).map(({ key }) => key), draw }];
 };
 
@@ -141,7 +145,7 @@ export const recordedPicture: Picture = (exchange, command, t) => {
   const only = keys.length === 1 ? cluster.get(call.request.subject) : undefined;
   const isAnnotation = hasLastApplied(call.facts?.sent);
   const sent = only && (isAnnotation ? lastAppliedOf(only) : documentOf(call.facts?.sent, only.kind));
-  const [client, field] = [clientOf(exchange), isAnnotation ? 'last-applied-configuration' : 'managedFields'];
+  const client = citedClientOf(exchange, command);
   const reads = exchange.allCalls.filter(({ kind }) => kind === 'read');
   const isFirst = !hasLastApplied(command.trace.objectAt(call.request.subject, call.request.atUs)?.object);
   const patch = isAnnotation && reads.length > 0 ? { ...requestLabelOf(exchange.calls), isFirst } : undefined;
@@ -154,7 +158,7 @@ export const recordedPicture: Picture = (exchange, command, t) => {
   const draw = compareDrawing({
     cluster,
     t,
-    client,
+    client: client.value,
     isApply: true,
     source: fileOf(exchange.run) ?? t('replay.unchanged.file'),
     records,
@@ -168,9 +172,9 @@ export const recordedPicture: Picture = (exchange, command, t) => {
       text: text.replace(/ which .*/, ' …'),
       isWrapped: true,
     })),
-    recorded: field,
+    recorded: isAnnotation ? 'last-applied-configuration' : 'managedFields',
   });
   const name = isAnnotation ? 'unchanged.annotated' : 'unchanged.recorded';
-  const texts = caption(name, name, { client, field });
+  const texts = caption(name, name, { client });
   return [{ atUs, chapter: 'answer', ...texts, subjects: keys.slice(0, 1), draw }];
 };

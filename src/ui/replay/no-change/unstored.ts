@@ -86,7 +86,7 @@ export const unstoredPicture: Picture = (exchange, command, t) => {
     {
       atUs,
       chapter: 'answer',
-      ...caption(...namesOf(isDry, isDiff, exchange.run.exitCode !== 0), { client }),
+      ...caption(...namesOf(isDry, isDiff, exchange.run.exitCode !== 0)),
       draw,
     },
   ];

@@ -2,13 +2,16 @@
 import { editDistance } from '../../../base/edit-distance.ts';
 import { flagSpecs, HELM_COMMANDS } from '../../../kube/cli/helm-grammar.ts';
 import { COMMANDS, GLOBAL_FLAGS } from '../../../kube/cli/kubectl-grammar.ts';
-import { resultOf } from '../../../protocol/program-call.ts';
+import { fact, factsOf } from '../../../protocol/cited-text.ts';
+import { observed } from '../../../protocol/evidence.ts';
+import { type ProgramResult, resultOf } from '../../../protocol/program-call.ts';
 import { column } from '../../diagram/box.ts';
 import { INK } from '../../shapes/basics.ts';
 import { codeLine, filledSheet } from './boxes.ts';
 import { progressOf } from './progress-view.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { kubectlSpecOf } from '../command/arguments.ts';
+import { citeResult, citeRun } from '../command/call-evidence.ts';
 import { helmSpecOf, type Parameter, parametersOf } from './parameters.ts';
 import { type Chip, chipsBox, chipSheet, type Row, rowOf, tableSheet } from './table.ts';
 import type { LocalRun, View, ViewFinder } from './view.ts';
@@ -36,7 +39,7 @@ export function nearestTo(typed: string, names: readonly string[]): readonly Chi
 }
 
 /** A flag behind `--` is only parsed if an empty variable has made that the value of another flag. */
-function emptyVariableOf({ run, t }: LocalRun): View | undefined {
+function emptyVariableOf({ command, run, t }: LocalRun): View | undefined {
   const unknown = resultOf(run, 'unknown-flag')?.name;
   const end = run.typed.indexOf('--');
   const [flag = '', name = ''] = run.typed.slice(Math.max(0, end - 2), Math.max(0, end));
@@ -48,24 +51,30 @@ function emptyVariableOf({ run, t }: LocalRun): View | undefined {
     rowOf('plain', t('replay.local.ownFlag'), unknown),
   ];
   const draw = tableSheet('client', t('replay.local.received'), rows, t);
-  return { what: 'local.emptyVariable', why: 'local.emptyVariable', params: { name }, culprit: name, draw };
+  const variables = { name: fact(name, observed(command.prompt)) };
+  return { what: 'local.emptyVariable', why: 'local.emptyVariable', variables, culprit: name, draw };
 }
 
-function unknownWordOf({ run, t }: LocalRun): View | undefined {
+function unknownWordOf({ command: line, run, t }: LocalRun): View | undefined {
   const { command } = run;
-  const flag = resultOf(run, 'unknown-flag')?.name;
+  const naming = (result: ProgramResult & { readonly name: string }) => ({
+    variables: { word: fact(result.name, citeResult(line, result)) },
+    culprit: result.name,
+  });
+  const flag = resultOf(run, 'unknown-flag');
   if (flag !== undefined && command.includes(' ')) {
     const own = kubectlSpecOf(command)?.flags;
     const flags = own ? [...own, ...GLOBAL_FLAGS] : flagSpecs(helmSpecOf(command)?.flags ?? '');
     const chips = nearestTo(
-      flag,
+      flag.name,
       flags.map(({ name }) => `--${name}`),
     ).slice(0, 12);
     const draw = chipSheet('client', t('replay.local.flagsOf', { command }), chips, t);
-    return { what: 'local.flag', why: 'local.flag', params: { word: flag }, culprit: flag, draw };
+    return { what: 'local.flag', why: 'local.flag', ...naming(flag), draw };
   }
-  const { name: unknown, parent } = resultOf(run, 'unknown-command') ?? {};
-  if (unknown === undefined || parent === undefined) return undefined;
+  const result = resultOf(run, 'unknown-command');
+  if (result === undefined) return undefined;
+  const { name: unknown, parent } = result;
   const names = [
     ...COMMANDS.map(({ name }) => `kubectl ${name}`),
     ...HELM_COMMANDS.map(({ name }) => `helm ${name}`),
@@ -73,7 +82,7 @@ function unknownWordOf({ run, t }: LocalRun): View | undefined {
     .filter((name) => name.startsWith(`${parent} `))
     .map((name) => name.slice(parent.length + 1).split(' ')[0] ?? '');
   const nearest = nearestTo(unknown, names).slice(0, 12);
-  const named = { params: { word: unknown }, culprit: unknown };
+  const named = naming(result);
   const isTypo =
     nearest[0]?.look === 'active' || names.some((name) => lettersOf(name) === lettersOf(unknown));
   const rows = [
@@ -87,12 +96,13 @@ function unknownWordOf({ run, t }: LocalRun): View | undefined {
   return { what: 'local.subcommand', why: 'local.subcommand', ...named, draw };
 }
 
-function wrongValueOf({ run, t }: LocalRun): View | undefined {
+function wrongValueOf({ command, run, t }: LocalRun): View | undefined {
   const wrong = resultOf(run, 'bad-value');
   if (wrong === undefined) return undefined;
   const { value, flag, type } = wrong;
   const draw = chipSheet('client', t(`replay.local.expects.${type}`), plain(EXAMPLES[type]), t);
-  return { what: 'local.value', why: 'local.subcommand', params: { word: value, flag }, culprit: flag, draw };
+  const variables = factsOf({ word: value, flag }, citeResult(command, wrong));
+  return { what: 'local.value', why: 'local.subcommand', variables, culprit: flag, draw };
 }
 
 function parameterRow({ name, typed }: Parameter, isWrong: boolean, t: Translate): Row {
@@ -107,7 +117,7 @@ function parameterRow({ name, typed }: Parameter, isWrong: boolean, t: Translate
   );
 }
 
-function wrongCountOf({ run, t }: LocalRun): View | undefined {
+function wrongCountOf({ command, run, t }: LocalRun): View | undefined {
   const missing = resultOf(run, 'missing-argument');
   const hasSurplus = resultOf(run, 'extra-argument') !== undefined;
   if (missing === undefined && !hasSurplus) return undefined;
@@ -129,7 +139,10 @@ function wrongCountOf({ run, t }: LocalRun): View | undefined {
   const rows = all.map((one) => parameterRow(one, one === wrong, t));
   const draw = tableSheet('client', title, rows, t, [t('replay.local.readAs'), t('replay.local.typed')]);
   const what = wrong.name === '' ? 'local.surplus' : 'local.incomplete';
-  return { what, why: 'local.incomplete', params: { name: wrong.name }, culprit: wrong.typed, draw };
+  const variables = {
+    name: fact(wrong.name, missing ? citeResult(command, missing) : citeRun(command, run)),
+  };
+  return { what, why: 'local.incomplete', variables, culprit: wrong.typed, draw };
 }
 
 export const usageView: ViewFinder = (run) =>
@@ -169,7 +182,7 @@ export const programView: ViewFinder = ({ run, error, t }) => {
   const [program = '', verb] = error === '' ? command.split(' ') : [];
   if (verb === 'completion') {
     const draw = progressOf(['script', 'load', 'tab'], isSubstituted ? 3 : 1, 'later', t);
-    return { what: 'local.completion', why: 'local.completion', params: { program }, culprit: '', draw };
+    return { what: 'local.completion', why: 'local.completion', culprit: '', draw };
   }
   const version = resultOf(run, 'version')?.client;
   if (verb !== 'version' || version === undefined) return undefined;

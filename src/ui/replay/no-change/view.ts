@@ -1,7 +1,7 @@
 /** A view draws the part of the user's computer that a command worked with. */
+import type { Variables } from '../../../protocol/cited-text.ts';
 import type { Evidence } from '../../../protocol/evidence.ts';
 import type { LocalFact } from '../../../protocol/local-fact.ts';
-import type { Text } from '../../../protocol/text.ts';
 import type { Box } from '../../diagram/box.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Scale } from '../../shapes/basics.ts';
@@ -18,6 +18,8 @@ export const DONE_AT = 0.55;
 export interface LocalRun {
   readonly command: Command;
   readonly fact: LocalFact;
+  /** The exit, which carries that fact. */
+  readonly exit: Evidence;
   /** The program that the picture is about. */
   readonly run: Run;
   /** The output, without the error. */
@@ -41,7 +43,7 @@ export interface Remote {
 export interface View {
   readonly what: Named<'what'>;
   readonly why: Named<'why'>;
-  readonly params?: Text['params'];
+  readonly variables?: Variables;
   readonly draw: (scale: Scale, width: number, height: number) => Box;
   /** The typed word that leads to this view. The command is then drawn above it, even if this is empty. */
   readonly culprit?: string;

@@ -3,6 +3,7 @@ import { observed } from '../../../protocol/evidence.ts';
 import { type Caption, fact, type Fact } from '../../../protocol/cited-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Drawing } from '../../shapes/sketch.ts';
+import { citeReport } from '../command/call-evidence.ts';
 import type { Command, Exchange } from '../command/command.ts';
 import type { Named } from './texts.ts';
 
@@ -29,6 +30,10 @@ export const answeredAtUs = ({ output, calls, hops }: Exchange, { prompt }: Comm
 export const clientOf = ({ run: { command, caller }, program }: Exchange): string =>
   caller === 'minikube' ? caller : ((command || program).split(' ')[0] ?? '');
 
-/** The program that has sent an exchange's requests, or else printed its output. */
-export const citedClientOf = (exchange: Exchange, { prompt }: Command): Fact<string> =>
-  fact(clientOf(exchange), observed(prompt, exchange.calls[0]?.request, exchange.output[0]));
+/** It cites a request that names the program, or else the program's report. */
+export function citedClientOf(exchange: Exchange, command: Command): Fact<string> {
+  const name = clientOf(exchange);
+  const call = exchange.allCalls.find(({ facts }) => facts?.program.startsWith(name));
+  const evidence = call ? observed(call.request) : citeReport(command, (one) => one.command.startsWith(name));
+  return fact(name, evidence);
+}

@@ -96,7 +96,7 @@ function responseOf(
   const colours = [...groupBy(records, ({ object }) => cluster.colourOf(object))];
   const [colour = REQUEST_COLOUR] = colours.length === 1 ? (colours[0] ?? []) : [];
   // kube-apiserver builds the rows of kubectl's usual table itself.
-  const isTable = client === 'kubectl' && isTabular && !isHistory && /^(?:wide)?$/.test(format);
+  const isTable = client.value === 'kubectl' && isTabular && !isHistory && /^(?:wide)?$/.test(format);
   return {
     verb: t(isTable ? 'replay.read.rows' : 'replay.read.records', { n: records.length }),
     colour,

@@ -1,8 +1,8 @@
 /** A read, in two clicks: the request, and the records that become the output. */
-import { citeResponses } from '../command/call-evidence.ts';
-import { counted, type Evidence } from '../../../protocol/evidence.ts';
-import type { Text } from '../../../protocol/text.ts';
+import { countOf, fact, type Fact, type Variables } from '../../../protocol/cited-text.ts';
+import { citeReport, citeResponses, citeRun, requestFact } from '../command/call-evidence.ts';
 import { elide } from '../../diagram/measure-text.ts';
+import type { Command } from '../command/command.ts';
 import { firstOf } from '../parts/first-of.ts';
 import { isHeader } from '../parts/output.ts';
 import { answeredAtUs, type Picture, type Shot } from '../parts/shot.ts';
@@ -26,7 +26,14 @@ import {
 import { unsetFieldOf } from './printed-fields.ts';
 import { countOfRecords } from './records.ts';
 import { requestShot } from './request-step.ts';
-import { nameIn, kindsOf } from './sources.ts';
+import {
+  askedVariablesOf,
+  citeMissing,
+  citeRecord,
+  countOfKinds,
+  nameIn,
+  type ReadRecord,
+} from './sources.ts';
 
 type Names = readonly [Named<'what'>, Named<'why'>];
 
@@ -39,14 +46,15 @@ const namesakeOf = ({ focus: { elsewhere, missing } }: Reading) =>
 const unsetOf = ({ focus: { returned }, search }: Reading): string =>
   (returned.length === 1 && returned[0] && unsetFieldOf(returned[0].object, search)) || '';
 
-const missingCountOf = ({ sources }: Reading): number => sources.flatMap(({ missing }) => missing).length;
+const missingOf = ({ sources }: Reading): readonly Fact[] =>
+  sources.flatMap((source) => source.missing.map((name) => fact(name, citeMissing(name, source))));
 
 function nothingFound(read: Reading): Names {
   const { focus, client, form } = read;
   const isMissing = focus.missing.length > 0;
   const why = firstOf<Named<'why'>>(
     [
-      [client === 'helm', 'read.helm'],
+      [client.value === 'helm', 'read.helm'],
       [namesakeOf(read) !== undefined, 'read.misplaced'],
       [namesakesOf(read).length > 0, 'read.otherKind'],
       [lacksNamespace(read), 'read.noNamespace'],
@@ -60,11 +68,11 @@ function nothingFound(read: Reading): Names {
   const what = firstOf<Named<'what'>>(
     [
       [isMissing && lacksNamespace(read), 'read.missingNamespace'],
-      [missingCountOf(read) > 1, 'read.missingAll'],
+      [missingOf(read).length > 1, 'read.missingAll'],
       [isMissing, 'read.missing'],
       [form === 'kinds', 'read.noKinds'],
       [missingReleaseOf(read) !== '', 'read.missingRelease'],
-      [client === 'helm', 'read.noRelease'],
+      [client.value === 'helm', 'read.noRelease'],
       [lacksNamespace(read), 'read.noNamespace'],
       [focus.selector === '' && focus.others.length === 0, 'read.none'],
     ],
@@ -103,9 +111,9 @@ function whatOf(read: Reading): Named<'what'> {
         form === 'report' && read.sources.slice(1).every(({ returned }) => returned.length === 0),
         'read.alone',
       ],
-      [form === 'report', client === 'helm' ? 'read.release' : 'read.combined'],
+      [form === 'report', client.value === 'helm' ? 'read.release' : 'read.combined'],
       [read.isHistory && rows > 0, 'read.history'],
-      [client === 'helm', 'read.helm'],
+      [client.value === 'helm', 'read.helm'],
       [rows > 0 && focus.selector !== '' && focus.others.length > 0 && !isPiped, 'read.selected'],
       [rows > 0, rowCountOf(read) < focus.returned.length ? 'read.someRows' : 'read.rows'],
       [isPiped, 'read.piped'],
@@ -125,7 +133,7 @@ function whyOf(read: Reading): Named<'why'> {
   return firstOf<Named<'why'>>(
     [
       [read.stale.length > 0, 'read.stale'],
-      [client === 'helm', 'read.helm'],
+      [client.value === 'helm', 'read.helm'],
       [terminal.lines.some(({ hasSecret }) => hasSecret), 'read.secret'],
       [
         run.command === 'kubectl describe' && focus.kind === 'Secret' && terminal.lines.some(isSize),
@@ -165,58 +173,75 @@ function namesOf(read: Reading): Names {
 const respondedAtUs = ({ calls }: Reading): number =>
   Math.max(...calls.map(({ response }) => response?.dueAtUs ?? 0));
 
-const askedParamsOf = (read: Reading): Text['params'] => ({
-  first: elide(read.focus.returned[0]?.object.metadata.name ?? '', 40),
-  total: read.focus.returned.length + read.focus.others.length,
-  selector: elide(read.focus.selector, 40),
-  search: read.search,
-  tool: read.run.stages[0]?.command ?? '',
-  field: unsetOf(read) || elide(read.selection[0] ?? '', 40),
-  revision: read.revision,
-  asked: missingCountOf(read),
-});
+const countOfAll = (records: readonly ReadRecord[]): Fact<number> =>
+  fact(records.length, countOfRecords(records));
 
-/** The records that a caption counts or names. The picture may have no room for them. */
-function captionEvidenceOf(read: Reading): readonly Evidence[] {
-  const { focus, sources, terminal } = read;
+const factOf = (value: string, record: ReadRecord): Fact => fact(value, citeRecord(record).evidence);
+
+function foundVariablesOf(read: Reading): Variables {
+  const { focus, sources, form, terminal } = read;
+  const [first] = focus.returned;
+  const stale = focus.returned.find(({ key }) => key === read.stale[0]);
   const rows = new Set(terminal.lines.map(({ key }) => key));
-  const groups = [
-    focus.returned,
-    focus.returned.filter(({ key }) => rows.has(key)),
-    [...focus.returned, ...focus.others],
-    sources.flatMap(({ returned }) => returned),
-    [namesakeOf(read) ?? []].flat(),
-  ];
-  const kinds = counted(sources.map(({ calls }) => ({ evidence: citeResponses(calls) })));
-  return [...groups.map(countOfRecords), kinds];
+  return {
+    n: countOfAll(form === 'kinds' ? sources.flatMap(({ returned }) => returned) : focus.returned),
+    total: countOfAll([...focus.returned, ...focus.others]),
+    shown: countOfAll(focus.returned.filter(({ key }) => rows.has(key))),
+    ...(first && {
+      first: factOf(elide(nameIn(first), 40), first),
+      revision: fact(read.revision, citeRecord(first).evidence),
+    }),
+    ...(stale && { node: factOf(nodeOf(stale.object), stale) }),
+  };
+}
+
+function missingVariablesOf(read: Reading): Variables {
+  const missing = missingOf(read);
+  const misplaced = namesakeOf(read);
+  const [namesake] = namesakesOf(read);
+  const related = emptySourceOf(read);
+  return {
+    asked: countOf(missing.map(({ evidence }) => evidence)),
+    release: requestFact(missingReleaseOf(read), read.focus.calls[0]),
+    ...(missing[0] && { name: missing[0] }),
+    ...(misplaced && { other: factOf(misplaced.object.metadata.namespace ?? '', misplaced) }),
+    ...(namesake && { namesake: factOf(namesake.object.kind, namesake) }),
+    ...(related && { related: fact(related.kind, citeResponses(related.calls)) }),
+  };
+}
+
+/** What the user's computer does with the records. */
+function processingVariablesOf(read: Reading, command: Command): Variables {
+  const { run, focus, search, selection } = read;
+  const [stage = run] = run.stages;
+  const filter = citeRun(command, stage);
+  const [first] = focus.returned;
+  const unset = unsetOf(read);
+  const redirection = citeReport(command, ({ stdout }) => stdout.to === 'file' && stdout.path === run.file);
+  return {
+    search: fact(search, filter),
+    tool: fact(stage.command, filter),
+    field: first && unset !== '' ? factOf(unset, first) : fact(elide(selection[0] ?? '', 40), filter),
+    file: fact(elide(run.file, 30), redirection),
+  };
 }
 
 export const readPicture: Picture = (exchange, command, t) => {
   const read = readingOf(exchange, command, t);
-  const { client, focus, sources, cluster, stale, run, form } = read;
-  const staleObject = cluster.get(stale[0] ?? '');
+  const { client, focus, sources, form } = read;
   const answer: Shot = {
     atUs: Math.max(answeredAtUs(exchange, command), respondedAtUs(read)),
     chapter: 'answer',
     ...caption(...namesOf(read), {
+      ...askedVariablesOf(focus),
+      ...foundVariablesOf(read),
+      ...missingVariablesOf(read),
+      ...processingVariablesOf(read, command),
       client,
-      kind: focus.kind,
-      kinds: sources.length,
-      resource: kindsOf(focus),
-      namespace: focus.namespace,
-      release: missingReleaseOf(read),
-      name: sources.flatMap(({ missing }) => missing)[0] ?? '',
-      other: namesakeOf(read)?.object.metadata.namespace ?? '',
-      namesake: namesakesOf(read)[0]?.object.kind ?? '',
-      related: emptySourceOf(read)?.kind ?? '',
-      node: staleObject ? nodeOf(staleObject) : '',
-      file: elide(run.file, 30),
-      n: form === 'kinds' ? sources.flatMap(({ returned }) => returned).length : focus.returned.length,
-      shown: rowCountOf(read),
-      ...askedParamsOf(read),
+      kinds: countOfKinds(sources),
+      selector: requestFact(elide(focus.selector, 40), focus.calls[0]),
     }),
     subjects: focus.returned.slice(0, 1).map(({ key }) => key),
-    evidence: captionEvidenceOf(read),
     draw: answerDrawing(read),
   };
   // In a line with several commands, the gates are beside the point. A 404 would show the same card twice.

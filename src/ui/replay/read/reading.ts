@@ -4,6 +4,7 @@ import { lacksMetric } from '../../../kube/printers/workloads.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { type Calls, citeReports } from '../command/call-evidence.ts';
+import type { Fact } from '../../../protocol/cited-text.ts';
 import type { Evidence } from '../../../protocol/evidence.ts';
 import { resultOf } from '../../../protocol/program-call.ts';
 import { isKubeletUnreachable } from '../../cluster-model/components/part-fault.ts';
@@ -18,7 +19,7 @@ import { commonColourOf } from '../parts/answer.ts';
 import { isHeader, linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
 import { formatOf, searchOf, terminalOf } from '../parts/processing.ts';
-import { answeredAtUs } from '../parts/shot.ts';
+import { answeredAtUs, citedClientOf } from '../parts/shot.ts';
 import type { Terminal } from '../parts/terminal.ts';
 import { isDocument, keyedDocument, keyedRows, keyedSections, revisionIn, withoutSecrets } from './lines.ts';
 import { addressCountOf, isUnhealthy } from './records.ts';
@@ -30,7 +31,7 @@ import { callsOf, isCached, nameIn, type Source, type Sources, sourcesOf } from 
 type Origin = 'cached' | 'direct' | 'computed' | 'watched';
 
 export interface ReadRequest {
-  readonly client: string;
+  readonly client: Fact<string>;
   /** The line as it was typed. */
   readonly command: string;
   readonly calls: Calls;
@@ -301,7 +302,7 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
   const terminal = terminalOf(exchange, command, stamped, t);
   const form = history ? 'list' : revision > 0 && sources.length === 1 ? 'record' : formOf(exchange, sources);
   return {
-    client: terminal.name,
+    client: citedClientOf(exchange, command),
     command: terminal.command,
     calls: callsOf(sources),
     sources: form === 'report' ? coloured(withClaimUsers(sources), cluster) : sources,

@@ -1,7 +1,8 @@
 /** A read's first click: what is asked, the gates, and where kube-apiserver gets the answer. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { countOf, fact } from '../../../protocol/cited-text.ts';
 import { type Calls, citeEtcdRequests, citeRequests } from '../command/call-evidence.ts';
-import { type Cited, counted, type Evidence, stateOf } from '../../../protocol/evidence.ts';
+import { type Cited, type Evidence, stateOf } from '../../../protocol/evidence.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { tubeWires } from '../../shapes/tube.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
@@ -36,7 +37,15 @@ import { REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
 import { originOf, type ReadRequest, sheetsOf } from './reading.ts';
 import { lettersIn } from './records.ts';
 import { kindShelf, namespaceShelves, type ShelfRoom, shelvesOf } from './shelves.ts';
-import { hasScopes, isCached, kindsOf, pluralOf, type Source } from './sources.ts';
+import {
+  askedVariablesOf,
+  countOfKinds,
+  hasScopes,
+  isCached,
+  kindsOf,
+  pluralOf,
+  type Source,
+} from './sources.ts';
 
 const RESOURCES_MAX = 5;
 const GATE_SIZE_IN_EM = 1.15;
@@ -347,10 +356,10 @@ function clientBox(read: ReadRequest, { scale, area, isNarrow }: Sketch): Box {
   const isTight = area.width < 1000;
   const inner = scale.subject * (isTight ? 13 : 20) - 2 * scale.padding;
   return clientPanel(
-    read.client,
+    read.client.value,
     scale,
     { width: inner + 2 * scale.padding },
-    !isTight && commandBox({ name: read.client, command: read.command }, scale, inner, 5),
+    !isTight && commandBox({ name: read.client.value, command: read.command }, scale, inner, 5),
     ...fields.map((field) => ({ ...fieldBox(field, scale, inner, isTight), evidence })),
   );
 }
@@ -432,20 +441,18 @@ export function requestShot(read: ReadRequest, isRelated = false): Shot {
     ],
     `read.${origin}`,
   );
+  const citeName = (name: string) =>
+    citeRequests([first.calls.find(({ attributes }) => attributes.name === name) ?? first.calls[0]]);
   return {
     // It draws every request, and a loop sends its last one much later.
     atUs: Math.max(...read.calls.map(({ request }) => request.dueAtUs)),
     chapter: 'request',
     ...caption(what, why, {
+      ...askedVariablesOf(first),
       client,
-      kind: first.kind,
-      resource: kindsOf(first),
-      namespace: first.namespace,
-      name: names[0] ?? '',
-      selector: first.selector || (first.calls[0].query.get('fieldSelector') ?? ''),
-      n: second ? sources.length : names.length,
+      ...(names[0] && { name: fact(names[0], citeName(names[0])) }),
+      n: second ? countOfKinds(sources) : countOf(names.map(citeName)),
     }),
-    evidence: [counted(sources.map(({ calls }) => ({ evidence: citeRequests(calls) })))],
     draw: requestDrawing(read),
   };
 }

@@ -2,7 +2,8 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { findResource } from '../../../kube/kinds/kinds.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
-import { type Calls, citeResponses } from '../command/call-evidence.ts';
+import { countOf, type Fact, type Variables } from '../../../protocol/cited-text.ts';
+import { type Calls, citeRequests, citeResponses, requestFact } from '../command/call-evidence.ts';
 import { absent, allOf, type Cited, type Evidence, stored } from '../../../protocol/evidence.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Call, resourceKeyOf } from '../../cluster-model/messages/calls.ts';
@@ -130,3 +131,17 @@ export function kindsOf(source: Source): string {
 /** They differ in their namespace, or in having one. */
 export const hasScopes = (sources: readonly Source[]): boolean =>
   new Set(sources.map(({ namespace, isNamespaced }) => isNamespaced && namespace)).size > 1;
+
+/** The caption variables that a source's first request has. */
+export function askedVariablesOf(source: Source): Variables {
+  const [call] = source.calls;
+  return {
+    kind: requestFact(source.kind, call),
+    resource: requestFact(kindsOf(source), call),
+    namespace: requestFact(source.namespace, call),
+    selector: requestFact(source.selector || (call.query.get('fieldSelector') ?? ''), call),
+  };
+}
+
+export const countOfKinds = (sources: readonly Source[]): Fact<number> =>
+  countOf(sources.map(({ calls }) => citeRequests(calls)));

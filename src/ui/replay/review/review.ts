@@ -1,8 +1,8 @@
 /** A request that only asks: what a user may do, who the user is, or for a token. One click. */
 import { claimsOf } from '../../../kube/api/service-account-token.ts';
-import { citeRequests, citeResponses } from '../command/call-evidence.ts';
+import type { Caption } from '../../../protocol/cited-text.ts';
+import { citeRequests, citeResponses, requestFact } from '../command/call-evidence.ts';
 import type { AccessFacts, SceneFacts } from '../../../protocol/request-facts.ts';
-import type { Text } from '../../../protocol/text.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { TONES } from '../../shapes/basics.ts';
@@ -34,15 +34,13 @@ interface Question {
   readonly t: Translate;
 }
 
-interface Review {
+interface Review extends Caption {
   readonly title: string;
   readonly steps: readonly Step[];
   readonly lines: readonly OutputLine[];
   readonly response: string;
   /** The colour of a yes or a no. */
   readonly verdict?: string;
-  readonly what: Text;
-  readonly why: Text;
 }
 
 const step = (kind: string, name: string, more: Partial<Step> = {}): Step => ({
@@ -79,7 +77,7 @@ function withRecords(
   });
 }
 
-function accessReview({ lines, run, cluster, t }: Question, access: AccessFacts): Review {
+function accessReview({ call, lines, run, cluster, t }: Question, access: AccessFacts): Review {
   const { verb, resource, subresource, path, namespace } = access.attributes;
   const wanted = `${verb} ${resource ?? path}${subresource && `/${subresource}`}`;
   const { by } = authorizationOf(cluster.trace, access, cluster.us);
@@ -106,7 +104,10 @@ function accessReview({ lines, run, cluster, t }: Question, access: AccessFacts)
     lines: lines.map((line) => ({ ...line, isWrapped: true, ...(isAnswer(line) && { key: 'answer' }) })),
     response: answer,
     verdict,
-    ...caption(`review.${answer}`, `review.${why}`, { name: userStep(access.user).name, wanted }),
+    ...caption(`review.${answer}`, `review.${why}`, {
+      name: requestFact(userStep(access.user).name, call),
+      wanted: requestFact(wanted, call),
+    }),
   };
 }
 
@@ -123,7 +124,7 @@ function ruleLines(lines: readonly OutputLine[]): readonly OutputLine[] {
   });
 }
 
-function rulesReview({ facts, lines, cluster, t }: Question): Review {
+function rulesReview({ call, facts, lines, cluster, t }: Question): Review {
   const { namespace = '' } = (facts.sent as { spec?: { namespace?: string } } | undefined)?.spec ?? {};
   // No ordinary rule allows an empty verb, so this lists every binding of the user.
   const decision = authorizationOf(
@@ -153,11 +154,12 @@ function rulesReview({ facts, lines, cluster, t }: Question): Review {
     steps: withRecords([user, ...granted], facts.user, namespace, cluster),
     lines: ruleLines(lines),
     response: t('replay.review.rules'),
-    ...caption('review.rules', 'review.rules', { name: user.name }),
+    ...caption('review.rules', 'review.rules', { name: requestFact(user.name, call) }),
   };
 }
 
-function identityReview({ facts: { user, groups, credential }, lines, run, cluster, t }: Question): Review {
+function identityReview({ call, facts, lines, run, cluster, t }: Question): Review {
+  const { user, groups, credential } = facts;
   const source = 'as' in run.flags ? 'impersonated' : credential;
   const keyOf = ({ text }: OutputLine) => /^(Username|Groups) /.exec(text)?.[1];
   const own = userStep(user, { key: 'Username' });
@@ -179,12 +181,13 @@ function identityReview({ facts: { user, groups, credential }, lines, run, clust
     }),
     response: t('replay.review.identity'),
     ...caption('review.identity', source === 'impersonated' ? 'review.impersonated' : 'review.identity', {
-      name: own.name,
+      name: requestFact(own.name, call),
     }),
   };
 }
 
-function tokenReview({ call: { attributes }, lines, cluster, t }: Question): Review {
+function tokenReview({ call, lines, cluster, t }: Question): Review {
+  const { attributes } = call;
   const claims = claimsOf(lines.at(-1)?.text ?? '');
   const minutes = claims && 'exp' in claims ? Math.round((claims.exp - claims.iat) / 60) : undefined;
   // A whole token is a credential, and its start is the same for all.
@@ -203,7 +206,7 @@ function tokenReview({ call: { attributes }, lines, cluster, t }: Question): Rev
     ],
     lines: lines.map((line) => ({ ...line, text: shortened(line.text), key: 'token' })),
     response: t('replay.review.token'),
-    ...caption('review.token', 'review.token', { name: attributes.name }),
+    ...caption('review.token', 'review.token', { name: requestFact(attributes.name, call) }),
   };
 }
 
@@ -217,7 +220,7 @@ function otherReview({ call, facts: { kind = '', user }, lines, cluster, t }: Qu
     ],
     lines,
     response: String(call.code),
-    ...caption('review.other', 'review.other', { kind }),
+    ...caption('review.other', 'review.other', { kind: requestFact(kind, call) }),
   };
 }
 

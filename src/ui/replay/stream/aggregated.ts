@@ -1,8 +1,10 @@
 /** An aggregated API, such as the metrics of `kubectl top`: kube-apiserver forwards the request to a Pod. */
+import { requestFact } from '../command/call-evidence.ts';
+import { fact } from '../../../protocol/cited-text.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { sectionOf } from './sections.ts';
 import { countWord } from '../../shapes/count.ts';
-import { type Cited, type Evidence, observedAll } from '../../../protocol/evidence.ts';
+import { type Cited, type Evidence, observed, observedAll } from '../../../protocol/evidence.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point } from '../../diagram/geometry.ts';
@@ -314,7 +316,10 @@ export const aggregatedPicture: Picture = (exchange, command, t) => {
     {
       atUs,
       chapter: 'stream',
-      ...caption(...captionOf(call, server), { server: server.name, name: server.unknown ?? '' }),
+      ...caption(...captionOf(call, server), {
+        server: fact(server.name, observed(onward)),
+        name: requestFact(server.unknown ?? '', call),
+      }),
       subjects: [server.key],
       draw(sketch) {
         const [rooms, { scale }] = [roomsOf(sketch), sketch];

@@ -1,5 +1,8 @@
 /** exec, attach and cp, and the lines typed in their shells: a tunnel to a process in a container. */
 import type { Container } from '../../../kube/types/pod.ts';
+import { citeResult, requestFact } from '../command/call-evidence.ts';
+import { fact, type Variables } from '../../../protocol/cited-text.ts';
+import { observed } from '../../../protocol/evidence.ts';
 import { runtimeRowsOf } from '../../cluster-model/pods/stand-ins.ts';
 import { relaySectionsOf } from './sections.ts';
 import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
@@ -14,7 +17,6 @@ import type { Sketch } from '../../shapes/sketch.ts';
 import { podId, podTarget } from '../../shapes/things/pod.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { isPassedOn } from '../parts/processing.ts';
-import { titleOf } from '../parts/title.ts';
 import { drawPodRun } from './pod-run-picture.ts';
 import { podRequestOf } from './pod-request.ts';
 import { type PodRun, podRunCaptionOf } from './pod-run.ts';
@@ -24,7 +26,7 @@ import { caption, type Named } from '../parts/texts.ts';
 import { isBeyondModel, shellPromptOf, terminalBox, terminalOf, withPrompt } from './output.ts';
 import { legsOf } from './path.ts';
 import { fittedName, lettersIn, type ShownRecord } from './pieces.ts';
-import { kubeletOf, podAt, podRecordOf, runtimeOf } from './relay.ts';
+import { kubeletOf, podAt, podRecordOf, relayVariablesOf, runtimeOf } from './relay.ts';
 import { endedAtUs, failureShot, routeShots, type Stream } from './route-shots.ts';
 import { drawStage, roomsOf } from './stage.ts';
 
@@ -310,11 +312,22 @@ function drawing(session: Session, terminal: Terminal, isStart: boolean): Shot['
   };
 }
 
+function variablesOf(session: Session): Variables {
+  const { use, program, argv, call, exchange, command } = session;
+  const exit = resultsOf(exchange.run, 'remote-exit').at(-1);
+  return {
+    ...relayVariablesOf(session),
+    program: fact(program, observed(use === 'typed' ? command.prompt : call.request)),
+    variable: requestFact(echoedOf(argv), call),
+    ...(exit && { code: fact(exit.code, citeResult(command, exit)) }),
+  };
+}
+
 export function execShots(stream: Stream): readonly Shot[] {
   const { exchange, command, call, outcome, colour, key, t } = stream;
   if (outcome === 'unreachable' || outcome === 'refused') return [...routeShots(stream), failureShot(stream)];
   const session = sessionOf(stream);
-  const { use, program, exitCode, runtime } = session;
+  const { use } = session;
   const printed = withCopies(terminalOf(exchange, command, t, colour), session);
   const terminal = withPrompt(
     printed,
@@ -323,7 +336,7 @@ export function execShots(stream: Stream): readonly Shot[] {
     use === 'attach' && exchange.run.exitCode === undefined,
   );
   const variable = echoedOf(session.argv);
-  const params = { program, runtime, variable, code: exitCode, name: titleOf(session.pod) };
+  const variables = variablesOf(session);
   const [own, why] = captionOf(session);
   const isFiltered = own === 'stream.exec' && terminal.filter !== undefined;
   const isUnset = own === 'stream.exec' && variable !== '' && recordOf(session, terminal).isWarning;
@@ -339,7 +352,7 @@ export function execShots(stream: Stream): readonly Shot[] {
     draw: drawing(session, terminal, false),
   } as const;
   if (command.exchanges.length > 1 || formSteps(command.trace, command.action.id).length === 0)
-    return [...(use === 'typed' ? [] : routeShots(stream)), { ...last, ...caption(what, why, params) }];
+    return [...(use === 'typed' ? [] : routeShots(stream)), { ...last, ...caption(what, why, variables) }];
   // The steps of the packets that the process sends come between these two.
   const running = { ...session, exitCode: '', hasStopped: false };
   const run = runOf(session, terminal);
@@ -347,7 +360,7 @@ export function execShots(stream: Stream): readonly Shot[] {
     {
       ...last,
       atUs: call.request.dueAtUs,
-      ...caption(captionOf(running)[0], 'stream.sends', params),
+      ...caption(captionOf(running)[0], 'stream.sends', variables),
       draw: drawing(running, { ...printed, lines: [], note: t('replay.stream.waiting') }, true),
     },
     run
@@ -356,6 +369,6 @@ export function execShots(stream: Stream): readonly Shot[] {
           ...podRunCaptionOf(run),
           draw: (sketch) => (sketch.isNarrow ? last.draw(sketch) : drawPodRun(sketch, run)),
         }
-      : { ...last, ...caption(what, why, params) },
+      : { ...last, ...caption(what, why, variables) },
   ];
 }

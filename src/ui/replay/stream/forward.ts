@@ -1,6 +1,8 @@
 /** Three ways to a Pod's port that avoid its Service: opening a port-forward, using one, and kube-apiserver's proxy. */
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Service } from '../../../kube/types/service.ts';
+import { citeResult } from '../command/call-evidence.ts';
+import { factsOf } from '../../../protocol/cited-text.ts';
 import { subresourceOfLabel } from '../../trace/hop-path.ts';
 import { relaySectionsOf, type Section, sectionOf } from './sections.ts';
 import { observed, observedAll } from '../../../protocol/evidence.ts';
@@ -20,7 +22,7 @@ import { cardOfPart } from '../../trace/hop-search.ts';
 import type { Command, Exchange } from '../command/command.ts';
 import { readCommand } from '../command/exchanges.ts';
 import { clusterAt } from '../parts/places.ts';
-import { answeredAtUs, type Picture, type Shot } from '../parts/shot.ts';
+import { answeredAtUs, citedClientOf, type Picture, type Shot } from '../parts/shot.ts';
 import { clientPanel } from '../parts/terminal.ts';
 import { caption } from '../parts/texts.ts';
 import { absencePill, REQUEST_COLOUR } from '../parts/trails.ts';
@@ -135,6 +137,7 @@ export function forwardShots(stream: Stream): readonly Shot[] {
   if (outcome !== 'reached') return [...routeShots(stream), failureShot(stream)];
   const forward = forwardOf(exchange, cluster, t);
   const { local, remote, origin } = forward;
+  const listening = resultOf(exchange.run, 'listening');
   const why = isService(origin) ? 'stream.bypass' : 'stream.forward';
   const terminal = terminalOf(exchange, command, t, colour);
   const atUs = call.response?.dueAtUs ?? answeredAtUs(exchange, command);
@@ -143,9 +146,9 @@ export function forwardShots(stream: Stream): readonly Shot[] {
     {
       atUs,
       chapter: 'stream',
-      ...(local === ''
-        ? caption('stream.portTaken', 'stream.portTaken')
-        : caption('stream.forward', why, { local, remote })),
+      ...(listening
+        ? caption('stream.forward', why, factsOf({ local, remote }, citeResult(command, listening)))
+        : caption('stream.portTaken', 'stream.portTaken')),
       subjects: [stream.key],
       draw: (sketch) =>
         drawTunnel(
@@ -262,7 +265,9 @@ export const tunnelPicture: Picture = (exchange, command, t) => {
     {
       atUs: answeredAtUs(exchange, command),
       chapter: 'stream',
-      ...caption(status ? 'stream.tunnel' : failure, status ? why : failure, { client: terminal.name }),
+      ...caption(status ? 'stream.tunnel' : failure, status ? why : failure, {
+        client: citedClientOf(exchange, command),
+      }),
       subjects: [relay.key],
       draw(sketch) {
         const rooms = roomsOf(sketch);

@@ -1,9 +1,10 @@
 /** `kubectl logs`: the kubelet reads the file that the runtime writes. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { countOf } from '../../../protocol/cited-text.ts';
 import { citeNodes } from '../parts/places.ts';
 import { relaySectionsOf } from './sections.ts';
 import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
-import { allOf, counted, type Evidence, observedAll, stateOf } from '../../../protocol/evidence.ts';
+import { allOf, counted, type Evidence, observed, observedAll, stateOf } from '../../../protocol/evidence.ts';
 import { type Box, column, firstFitting, row, text } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../diagram/geometry.ts';
 import { clipText } from '../../diagram/measure-text.ts';
@@ -19,11 +20,10 @@ import { type OutputLine, wrapCode } from '../parts/output.ts';
 import { answeredAtUs, type Shot } from '../parts/shot.ts';
 import type { Terminal } from '../parts/terminal.ts';
 import { caption, type Named } from '../parts/texts.ts';
-import { titleOf } from '../parts/title.ts';
 import { staysOpen, terminalBox, terminalOf } from './output.ts';
 import { legsOf } from './path.ts';
 import { podBox, SECONDARY, stationBox } from './pieces.ts';
-import { kubeletOf, podRecordOf, runtimeOf } from './relay.ts';
+import { kubeletOf, podRecordOf, relayVariablesOf, runtimeOf } from './relay.ts';
 import { endedAtUs, failureShot, routeShots, type Stream } from './route-shots.ts';
 import { drawStage, laneWidthOf, type Rooms, roomsOf } from './stage.ts';
 
@@ -132,7 +132,7 @@ function fileShot(stream: Stream): Shot {
   return {
     atUs: endedAtUs(stream),
     chapter: 'stream',
-    ...caption(...captionOf(stream, terminal), { runtime: runtime.name, name: titleOf(pod) }),
+    ...caption(...captionOf(stream, terminal), relayVariablesOf(stream)),
     subjects: [key],
     draw(sketch) {
       const [rooms, { scale, isNarrow }] = [roomsOf(sketch), sketch];
@@ -237,9 +237,10 @@ function fanShot(streams: readonly Stream[]): Shot {
   const hidden = byNode.slice(NODES_MAX).map(([node]) => node);
   return {
     atUs: Math.max(answeredAtUs(exchange, command), ...streams.map(endedAtUs)),
-    evidence: [counted(streams.map(({ pod }) => citePod(pod)))],
     chapter: 'stream',
-    ...caption('stream.logs', 'stream.logs', { n: streams.length }),
+    ...caption('stream.logs', 'stream.logs', {
+      n: countOf(streams.map(({ call }) => observed(call.request))),
+    }),
     subjects: [first.key],
     draw(sketch) {
       const [rooms, { scale, isNarrow }] = [roomsOf(sketch), sketch];

@@ -2,9 +2,10 @@
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Service } from '../../../kube/types/service.ts';
+import { fact, type Variables } from '../../../protocol/cited-text.ts';
 import type { Section } from './sections.ts';
 import { citeReports } from '../command/call-evidence.ts';
-import { observed, observedAll } from '../../../protocol/evidence.ts';
+import { observed, observedAll, stored } from '../../../protocol/evidence.ts';
 import type { IngressBackend } from '../../../protocol/addons/ingress.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import { resultsOf } from '../../../protocol/program-call.ts';
@@ -219,6 +220,18 @@ function captionOf({
   return [isBalanced ? 'stream.balanced' : 'stream.nodePort', 'stream.nodePort'];
 }
 
+/** A balancer's own address is in no packet that reaches a node. */
+function variablesOf(
+  { address, entry, service, isBalanced }: Connection,
+  { hops: [first] }: Exchange,
+): Variables {
+  if (first === undefined) return {};
+  return {
+    address: fact(address, isBalanced && service ? stored(service.key, service.object) : observed(first)),
+    node: fact(entry, observed(first)),
+  };
+}
+
 function contentOf(
   { cluster, pod, service, proxy, entry, rule, address }: Connection,
   t: Translate,
@@ -249,7 +262,7 @@ function contentOf(
 
 export const networkPicture: Picture = (exchange, command, t) => {
   const connection = connectionOf(exchange, command);
-  const { cluster, pod, key, node, address, method, status, isRefused } = connection;
+  const { cluster, pod, key, node, method, status, isRefused } = connection;
   const colour = pod ? cluster.colourOf(pod) : TONES.bad;
   const terminal = terminalOf(exchange, command, t, colour);
   const through = outsideOf(connection, t);
@@ -269,9 +282,8 @@ export const networkPicture: Picture = (exchange, command, t) => {
     {
       atUs: answeredAtUs(exchange, command),
       chapter: 'answer',
-      ...caption(...captionOf(connection), { address, node: connection.entry }),
+      ...caption(...captionOf(connection), variablesOf(connection, exchange)),
       subjects: pod ? [key] : [],
-      evidence: connection.service ? [cluster.evidenceOf(connection.service.key)] : [],
       draw(sketch) {
         const rooms = roomsOf(sketch, through.length > 1 ? 20 : 12.5, 0.55);
         drawStage(sketch, {

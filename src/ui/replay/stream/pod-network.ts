@@ -57,7 +57,7 @@ function missingBox(
 export function dnsBox(lookup: Lookup, request: PodRequest, width: number, scale: Scale, t: Translate): Box {
   const [{ name, answer, isFound }, inner] = [lookup, width - 2 * scale.padding];
   const result = noteBox(
-    { text: answer || t('replay.podRun.silent'), tone: isFound ? 'good' : 'bad' },
+    { text: answer.value || t('replay.podRun.silent'), tone: isFound ? 'good' : 'bad' },
     scale.label,
   );
   return panel(
@@ -97,7 +97,8 @@ export function ruleBox(
 
 function failureOf({ outcome, policies, service, newDestination }: Delivery, t: Translate): string {
   if (outcome === 'answered' || outcome === 'waiting') return '';
-  if (policies.length > 0) return t('replay.podRun.policy', { names: policies.join(', ') });
+  if (policies.length > 0)
+    return t('replay.podRun.policy', { names: policies.map(({ value }) => value).join(', ') });
   if (outcome === 'rejected' && service) return t('replay.podRun.noEndpoints');
   return t(`packet.failure.${outcome}`, { port: newDestination.split(':').at(-1) ?? '' });
 }

@@ -1,7 +1,9 @@
 /** The first request that a program in a Pod sends: its DNS lookup, and where its connection ends. */
+import { parseIp } from '../../../kube/notation/ip-address.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import { allOf, type Cited, type Evidence, observed } from '../../../protocol/evidence.ts';
+import { fact, type Fact } from '../../../protocol/cited-text.ts';
+import { allOf, type Cited, counted, type Evidence, observed, stateOf } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { policiesOf, servicePortFor } from '../../forms/network/kernel-tables.ts';
@@ -15,6 +17,7 @@ import {
   opensRequest,
 } from '../../trace/traffic/connection.ts';
 import { dnsAnswerOf } from '../../trace/traffic/dns-answer.ts';
+import { followQuery } from '../../trace/traffic/dns-queries.ts';
 import { nodeEntryPointsAt } from '../../trace/traffic/services.ts';
 import { clusterAt } from '../parts/places.ts';
 import { podAt } from './relay.ts';
@@ -24,7 +27,7 @@ export interface Lookup extends Cited {
   readonly query: HopEvent;
   readonly name: string;
   /** An address or a response code. Empty without a response. */
-  readonly answer: string;
+  readonly answer: Fact<string>;
   readonly isFound: boolean;
   /** The Service that the name stands for, if it does not exist. */
   readonly missing: Readonly<{ name: string; namespace: string }> | undefined;
@@ -34,7 +37,7 @@ export interface Delivery extends Connection {
   readonly service: KeyedObject | undefined;
   readonly pod: Pod | undefined;
   /** The names of the NetworkPolicies that isolate either end, if the packet was dropped. */
-  readonly policies: readonly string[];
+  readonly policies: readonly Fact<string>[];
   /** The connection's ends, and those policies. */
   readonly evidence: Evidence;
 }
@@ -50,6 +53,15 @@ export interface PodRequest {
 const REQUESTS_MAX = 24;
 const SERVICE_NAME = /^([^.]+)\.([^.]+)\.svc\.cluster\.local$/;
 
+/** The trace has only the response code. CoreDNS's state has the first address, and the others that are counted. */
+function citeAddresses({ first, answer }: Connection, trace: TraceWindow): Evidence | undefined {
+  const { server, reply, records } = followQuery(trace, first, answer?.dueAtUs ?? first.atUs);
+  const addresses = records?.filter((record) => parseIp(record) !== undefined) ?? [];
+  if (reply === undefined || addresses.length === 0) return undefined;
+  const evidence = stateOf(server, reply.atUs);
+  return allOf(evidence, counted(addresses.slice(1).map(() => ({ evidence }))));
+}
+
 function lookupOf(query: HopEvent, cluster: Snapshot): Lookup {
   const name = query.label.replace(/\.$/, '');
   const connection = connectionOf(cluster.trace, query);
@@ -61,11 +73,12 @@ function lookupOf(query: HopEvent, cluster: Snapshot): Lookup {
     cluster.get(`services/${namespace}/${service}`) === undefined;
   const key = `services/${namespace}/${service}`;
   const named = cluster.get(key) ? [cluster.evidenceOf(key)] : [];
+  const evidence = allOf(observed(query, connection.answer), ...named);
   return {
     query,
-    evidence: allOf(observed(query, connection.answer), ...named),
+    evidence,
     name,
-    answer,
+    answer: fact(answer, citeAddresses(connection, cluster.trace) ?? evidence),
     isFound: connection.answer?.verb === 'NOERROR',
     missing: isMissing ? { name: service, namespace } : undefined,
   };
@@ -79,17 +92,14 @@ function deliveryOf(first: HopEvent, cluster: Snapshot): Delivery {
   const { key = '' } = servicePortFor(trace, destination, isNode, atUs) ?? {};
   const object = cluster.get(key);
   const isolating = (pod: string, direction: 'Ingress' | 'Egress') =>
-    policiesOf(trace, pod, direction, atUs).map(({ name }) => ({
-      name,
-      evidence: cluster.evidenceOf(`networkpolicies.networking.k8s.io/${pod.split('/')[1]}/${name}`),
-    }));
+    policiesOf(trace, pod, direction, atUs).map(({ name, evidence }) => fact(name, evidence));
   const policies =
     outcome === 'dropped' ? [...isolating(server, 'Ingress'), ...isolating(client, 'Egress')] : [];
   return {
     ...connection,
     service: object && { key, object },
     pod: podAt(trace, server, atUs),
-    policies: [...new Set(policies.map(({ name }) => name))],
+    policies: [...new Map(policies.map((one) => [one.value, one])).values()],
     evidence: allOf(observed(first, connection.answer), ...policies.map(({ evidence }) => evidence)),
   };
 }

@@ -1,10 +1,12 @@
 /** A program that runs in a Pod for the user's terminal, and what its picture says. */
 import type { Pod } from '../../../kube/types/pod.ts';
+import { type Caption, countOf, fact, type Fact, type Variables } from '../../../protocol/cited-text.ts';
+import { allOf, observed, stateOf, stored } from '../../../protocol/evidence.ts';
 import { nextHop } from '../../trace/hop-search.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { relaySectionsOf, type Section } from './sections.ts';
-import type { Text } from '../../../protocol/text.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
+import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { fullNameOf } from '../../story/poses/names.ts';
 import type { Command } from '../command/command.ts';
@@ -122,31 +124,39 @@ function wordingOf({ request, life, exitCode }: PodRun): Wording {
   return exitCode === undefined ? ['podRun.attached', 'podRun.attached'] : ['podRun.exited', 'podRun.exited'];
 }
 
-const shownNameOf = (pod: Pod): string => {
+function citedNameOf(pod: Pod): Fact {
   const { name = '' } = pod.metadata;
-  return name.length <= NAME_LETTERS_MAX ? name : fullNameOf(pod);
-};
+  return fact(name.length <= NAME_LETTERS_MAX ? name : fullNameOf(pod), citePod(pod).evidence);
+}
 
-const lookupParamsOf = ({ name, answer, missing }: Lookup): Text['params'] => ({
-  host: name,
+const lookupVariablesOf = ({ query, name, answer, missing }: Lookup): Variables => ({
+  host: fact(name, observed(query)),
   answer,
-  ...(missing && { service: missing.name }),
+  ...(missing && { service: fact(missing.name, observed(query)) }),
 });
 
-const deliveryParamsOf = ({ service, pod, destination, policies }: Delivery): Text['params'] => ({
-  service: service?.object.metadata.name ?? '',
-  server: pod ? shownNameOf(pod) : '',
-  address: destination,
-  policy: policies[0] ?? '',
-  n: policies.length,
+const deliveryVariablesOf = ({
+  first,
+  onward,
+  service,
+  pod,
+  destination,
+  policies,
+}: Delivery): Variables => ({
+  ...(service && { service: fact(service.object.metadata.name ?? '', stored(service.key, service.object)) }),
+  ...(pod && { server: citedNameOf(pod) }),
+  // A packet that stays on its node has its addresses only in the kernel's state.
+  address: fact(destination, allOf(observed(first, ...onward), stateOf(first.to, first.dueAtUs))),
+  ...(policies[0] && { policy: policies[0] }),
+  n: countOf(policies.map(({ evidence }) => evidence)),
 });
 
-export function podRunCaptionOf(run: PodRun): ReturnType<typeof caption> {
+export function podRunCaptionOf(run: PodRun): Caption {
   const { lookup, delivery } = run.request ?? {};
   return caption(...wordingOf(run), {
-    name: shownNameOf(run.pod),
-    code: String(run.exitCode ?? 0),
-    ...(lookup && lookupParamsOf(lookup)),
-    ...(delivery && deliveryParamsOf(delivery)),
+    name: citedNameOf(run.pod),
+    code: fact(run.exitCode ?? 0, citePod(run.pod).evidence),
+    ...(lookup && lookupVariablesOf(lookup)),
+    ...(delivery && deliveryVariablesOf(delivery)),
   });
 }

@@ -1,8 +1,11 @@
 /** What became of a request that kube-apiserver passed on to a Pod's kubelet. */
 import type { Pod } from '../../../kube/types/pod.ts';
+import { fact, type Variables } from '../../../protocol/cited-text.ts';
+import { observed } from '../../../protocol/evidence.ts';
 import type { NodeFailure } from '../../../protocol/node-failure.ts';
 import type { HopEvent, TraceEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import { lastVersionOf } from '../../cluster-model/steps/subjects.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { partId } from '../../shapes/card.ts';
@@ -10,6 +13,7 @@ import type { TraceWindow } from '../../trace/trace-window.ts';
 import { type Call, resourceKeyOf } from '../../cluster-model/messages/calls.ts';
 import type { Exchange } from '../command/command.ts';
 import { clusterAt } from '../parts/places.ts';
+import { titleOf } from '../parts/title.ts';
 import type { ShownRecord, Station } from './pieces.ts';
 
 const EFFECTS_MAX = 400;
@@ -77,6 +81,16 @@ export const runtimeOf = ({ node, runtime }: Relay): Station => ({
   symbol: 'container',
   name: runtime,
 });
+
+/** The caption variables of every stream to a Pod. */
+export function relayVariablesOf({ pod, node, runtime, runtimeCall }: Relay): Variables {
+  const { evidence } = citePod(pod);
+  return {
+    name: fact(titleOf(pod), evidence),
+    node: fact(node, evidence),
+    ...(runtimeCall && { runtime: fact(runtime, observed(runtimeCall)) }),
+  };
+}
 
 export const podRecordOf = ({ key, pod, node }: Relay): ShownRecord => ({
   key,

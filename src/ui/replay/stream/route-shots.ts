@@ -1,8 +1,9 @@
 /** The clicks that logs, exec and port-forward have in common: finding the kubelet, and failing there. */
+import { fact } from '../../../protocol/cited-text.ts';
 import { relaySectionsOf } from './sections.ts';
 import { etcdMessageBehind } from '../command/call-evidence.ts';
 import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
-import { allOf, counted, observed, observedAll } from '../../../protocol/evidence.ts';
+import { allOf, counted, observed, observedAll, stored } from '../../../protocol/evidence.ts';
 import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../diagram/geometry.ts';
 import { elide } from '../../diagram/measure-text.ts';
@@ -24,7 +25,7 @@ import { absencePill, REQUEST_COLOUR } from '../parts/trails.ts';
 import { terminalBox, terminalOf } from './output.ts';
 import { legsOf } from './path.ts';
 import { fittedName, lettersIn, nameSizeOf, podBox, SECONDARY, smallRecord, unusedBox } from './pieces.ts';
-import { kubeletOf, originOf, podRecordOf, type Relay } from './relay.ts';
+import { kubeletOf, originOf, podRecordOf, type Relay, relayVariablesOf } from './relay.ts';
 import { drawStage, roomsOf } from './stage.ts';
 
 /** A stream to a Pod, with everything that its shots are made from. */
@@ -196,7 +197,10 @@ export function routeShots(stream: Stream): readonly Shot[] {
     {
       atUs: call.request.dueAtUs,
       chapter: 'request',
-      ...caption('stream.route', origin ? 'stream.picked' : usual, { node, kind: origin?.object.kind ?? '' }),
+      ...caption('stream.route', origin ? 'stream.picked' : usual, {
+        ...relayVariablesOf(stream),
+        ...(origin && { kind: fact(origin.object.kind, stored(origin.key, origin.object)) }),
+      }),
       subjects: [stream.key],
       draw,
     },
@@ -222,7 +226,7 @@ export function failureShot(stream: Stream): Shot {
   return {
     atUs: endedAtUs(stream),
     chapter: 'answer',
-    ...caption(what, why, { node }),
+    ...caption(what, why, relayVariablesOf(stream)),
     subjects: [stream.key],
     draw(sketch) {
       const [rooms, { scale, isNarrow }] = [roomsOf(sketch), sketch];

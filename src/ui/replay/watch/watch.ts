@@ -13,7 +13,7 @@ import { firstOf } from '../parts/first-of.ts';
 import { isHeader, linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
 import { terminalOf } from '../parts/processing.ts';
-import { answeredAtUs, type Picture, type Shot } from '../parts/shot.ts';
+import { answeredAtUs, citedClientOf, type Picture, type Shot } from '../parts/shot.ts';
 import { caption } from '../parts/texts.ts';
 import { withoutSecrets, wordsOf } from '../read/lines.ts';
 import { summaryOf } from '../read/records.ts';
@@ -181,6 +181,7 @@ export const watchPicture: Picture = (exchange, command, t) => {
     : withoutSecrets(printed, [{ ...sources[0], returned: changes }]);
   const start = linesOf(output.filter((log) => log.atUs <= openedUs)).length;
   const terminal = terminalOf(exchange, command, streamedLines(shown, start, changes, cluster, t), t);
+  const client = citedClientOf(exchange, command);
   const last = events.at(-1);
   const goal = exchange.run.flags['for'] ?? '';
   const name = firstOf<State | 'streamed' | 'metAtOnce'>(
@@ -193,7 +194,7 @@ export const watchPicture: Picture = (exchange, command, t) => {
   const answer: Shot = {
     atUs,
     chapter: 'stream',
-    ...caption(`watch.${name}`, `watch.${name}`, { client: terminal.name }),
+    ...caption(`watch.${name}`, `watch.${name}`, { client }),
     subjects: changes.slice(-1).map(({ key }) => key),
     draw: streamDrawing({
       cluster,
@@ -215,7 +216,7 @@ export const watchPicture: Picture = (exchange, command, t) => {
     }),
   };
   const request = {
-    client: terminal.name,
+    client,
     command: terminal.command,
     calls: callsOf(sources),
     sources,
