@@ -127,6 +127,11 @@ const CASES: readonly Case[] = [
     what: 'read.grep',
     shows: /^kubernetes.io\/os\nlinux/m,
   },
+  {
+    line: 'kubectl get pods -o jsonpath={.spec.nodeName}',
+    what: 'read.fields',
+    shows: /^(?![^]*\n\.spec\.nodeName\n)/,
+  },
   { line: 'kubectl get pod db -v6', what: 'read.rows', shows: /1\/1 +Running/ },
   { line: 'kubectl get apiservices', what: 'read.rows', shows: /^v1.apiextensions.k8s.io$[^]*^NAME/m },
   { line: 'kubectl auth whoami', what: 'review.identity', shows: /client certificate[^]*system:masters/ },

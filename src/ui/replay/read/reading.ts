@@ -214,6 +214,12 @@ const printsRows = (run: Run): boolean =>
   listsRevisions(run) ||
   (LISTERS.has(run.command) && TABLE_FORMATS.has(formatOf(run)) && !('raw' in run.flags));
 
+/** Unless it asks for one object by name. A loop's earlier turns do not count. */
+function printsList(run: Run, sources: Sources): boolean {
+  const own = callsOf(sources).filter(({ request }) => request.programs?.by === run.id);
+  return own.length > 1 || own.some(({ attributes }) => attributes.verb === 'list');
+}
+
 function keyedLines(printed: readonly OutputLine[], sources: Sources, run: Run): readonly OutputLine[] {
   const format = formatOf(run);
   const isTable = format === '' && printsRows(run);
@@ -314,7 +320,7 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
     run,
     reports: citeReports(command, run, answeredAtUs(exchange, command)),
     format: formatOf(run),
-    selection: selectionOf(run),
+    selection: selectionOf(run, printsList(run, sources)),
     isPiped: run.stages.length > 0,
     isTabular: printsRows(run),
     isHistory: listsRevisions(run),

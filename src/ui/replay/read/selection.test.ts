@@ -14,7 +14,7 @@ test.each([
   ['go-template={{range .items}}{.spec}{{.metadata.name}}{{end}}', ['.metadata.name']],
   ['go-template={{if .spec.paused}}paused{{end}}', []],
 ])('-o %s selects %j', (output, paths) => {
-  expect(selectionOf({ ...get, flags: { output } })).toEqual(paths);
+  expect(selectionOf({ ...get, flags: { output } }, output.includes('.items'))).toEqual(paths);
 });
 
 test.each([
@@ -25,5 +25,21 @@ test.each([
   ['.', []],
 ])('jq %s selects %j', (program, paths) => {
   const stages = [{ ...NO_RUN, command: 'jq', args: [program] }];
-  expect(selectionOf({ ...get, flags: { output: 'json' }, stages })).toEqual(paths);
+  expect(selectionOf({ ...get, flags: { output: 'json' }, stages }, program.includes('.items'))).toEqual(
+    paths,
+  );
+});
+
+test.each([
+  ['jsonpath={.spec.nodeName}', []],
+  ['jsonpath={.kind} {.items[*].metadata.name}', []],
+  ['jsonpath={..image}', ['..image']],
+  ['custom-columns=NODE:.spec.nodeName', ['.spec.nodeName']],
+])('of a list, -o %s selects %j', (output, paths) => {
+  expect(selectionOf({ ...get, flags: { output } }, true)).toEqual(paths);
+});
+
+test('one record has no items', () => {
+  const flags = { output: 'jsonpath={.items[*].metadata.name}' };
+  expect(selectionOf({ ...get, flags }, false)).toEqual(['.items.metadata.name']);
 });

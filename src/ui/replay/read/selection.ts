@@ -8,6 +8,7 @@ type Nodes = Extract<JsonPath['parts'][number], { kind: 'path' }>['nodes'];
 /** A filter of jq or yq that only goes down: `.name`, `."name"`, `["name"]`, `[0]` and `[]`. */
 const PLAIN_FILTER = /^(?:\.\w+|\."[^"\\]*"|\.?\[(?:\d*|"[^"\\]*")\])+$/;
 const FILTER_NAME = /\.(\w+)|"([^"]*)"/g;
+const ITEMS = /^\.items(?=\.|$)/;
 
 const stepTo = (name: string): string => `.${name.replaceAll('.', '\\.')}`;
 
@@ -16,7 +17,7 @@ function pathOf(nodes: Nodes): string {
   let path = '';
   for (const node of nodes) {
     if (node.kind === 'field') path += node.name && stepTo(node.name);
-    else if (node.kind === 'recursive' && (path === '' || path === '.items')) path = '.';
+    else if (node.kind === 'recursive' && (path === '' || path === '.items')) path += '.';
     else if (node.kind === 'recursive' || node.kind === 'wildcard' || node.kind === 'union') break;
   }
   return path;
@@ -63,8 +64,15 @@ function pathsOfRun(run: Run): readonly string[] {
   return pathsOfStage(run, format);
 }
 
+/** From a List to its records. Empty if one of the paths selects a field of the List itself. */
+function belowItems(paths: readonly string[]): readonly string[] {
+  const reachesItems = (path: string) => path === '' || path.startsWith('..') || ITEMS.test(path);
+  return paths.every(reachesItems) ? paths.map((path) => path.replace(ITEMS, '')) : [];
+}
+
 /** Paths such as `.spec.containers.image`, from the record. A dot in a name is escaped. */
-export function selectionOf(run: Run): readonly string[] {
-  const paths = pathsOfRun(run).map((path) => path.replace(/^\.items(?=\.|$)/, ''));
+export function selectionOf(run: Run, isList: boolean): readonly string[] {
+  // Columns apply to each record, and everything else to the List that holds them.
+  const paths = isList && formatOf(run) !== 'custom-columns' ? belowItems(pathsOfRun(run)) : pathsOfRun(run);
   return [...new Set(paths)].filter((path) => path !== '' && path !== '.');
 }
