@@ -2,7 +2,7 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { resultOf } from '../../../protocol/program-call.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
-import type { Call } from '../../cluster-model/messages/calls.ts';
+import { type Call, resourceKeyOf } from '../../cluster-model/messages/calls.ts';
 import { type Printed, sendersBehind } from './printed.ts';
 import { NO_RUN, type Run, textOf } from './runs.ts';
 
@@ -19,11 +19,12 @@ export interface Sender {
 
 type Group = Omit<Sender, 'output'>;
 
-/** Programs that agree in this share one picture. Each command in a container gets its own. */
+/** Programs that agree in this share one picture. Each command in a container, and each explanation, gets its own. */
 const likenessOf = ({ run, calls }: Group): string =>
   JSON.stringify([
     run.command,
     run.command === 'kubectl exec' && run.typed,
+    run.command === 'kubectl explain' && run.args,
     run.flags['output'],
     run.flags['dry-run'],
     run.stages.map(textOf),
@@ -33,11 +34,24 @@ const likenessOf = ({ run, calls }: Group): string =>
     calls.length > 0,
   ]);
 
+const scopeOf = ({ attributes: { verb, namespace }, query }: Call): string =>
+  JSON.stringify([verb, namespace, query.get('labelSelector'), query.get('fieldSelector')]);
+
+/** The picture of a read has one namespace and one selector for each resource. */
+function readsOtherScope({ calls }: Group, earlier: Group): boolean {
+  const reads = calls.filter(({ kind }) => kind !== 'catalog');
+  const [first] = reads;
+  if (first === undefined || reads.some(({ kind }) => kind !== 'read')) return false;
+  const same = earlier.calls.find((call) => resourceKeyOf(call) === resourceKeyOf(first));
+  return same !== undefined && scopeOf(same) !== scopeOf(first);
+}
+
 function merged(groups: readonly Group[]): readonly Group[] {
   const all: Group[] = [];
   for (const group of groups) {
     const last = all.at(-1);
-    if (last === undefined || likenessOf(last) !== likenessOf(group)) all.push(group);
+    if (last === undefined || likenessOf(last) !== likenessOf(group) || readsOtherScope(group, last))
+      all.push(group);
     else
       all[all.length - 1] = {
         run: { ...group.run, results: [...last.run.results, ...group.run.results] },

@@ -132,6 +132,11 @@ const CASES: readonly Case[] = [
     what: 'read.fields',
     shows: /^(?![^]*\n\.spec\.nodeName\n)/,
   },
+  {
+    line: 'kubectl get pods; kubectl get pods -n kube-node-lease',
+    what: 'read.none',
+    shows: /kube-node-lease/,
+  },
   { line: 'kubectl get pod db -v6', what: 'read.rows', shows: /1\/1 +Running/ },
   { line: 'kubectl get apiservices', what: 'read.rows', shows: /^v1.apiextensions.k8s.io$[^]*^NAME/m },
   { line: 'kubectl auth whoami', what: 'review.identity', shows: /client certificate[^]*system:masters/ },
