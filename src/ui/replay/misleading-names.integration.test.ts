@@ -134,6 +134,19 @@ test('a report is not about a record that it only mentions', () => {
   expect(steps.at(-1)?.what.params).toMatchObject({ n: 1, first: 'notes' });
 });
 
+test.each([
+  ['kubectl get jobs,services | grep absent', 'The output for Service kubernetes has no'],
+  ['kubectl get services,namespaces | grep absent', ' objects has no'],
+  [
+    'kubectl get namespaces -l kubernetes.io/metadata.name --field-selector metadata.name=default',
+    'name=default',
+  ],
+])('the caption of %s says "%s"', (line, words) => {
+  const t = translatorFor('en');
+  const captions = actionStory(harness.trace, perform(harness, line), t).map(({ what }) => t.say(what));
+  expect(captions.at(-1)).toContain(words);
+});
+
 test('a value of <pending> is no problem', () => {
   perform(harness, `kubectl create configmap state --from-literal=a='<pending>'`);
   // A cell that is pointed out is a text of its own.

@@ -1,10 +1,10 @@
 /** A read, in two clicks: the request, and the records that become the output. */
-import { countOf, fact, type Fact, type Variables } from '../../../protocol/cited-text.ts';
+import { countOf, type Fact, fact, phrasing, type Variables } from '../../../protocol/cited-text.ts';
 import { citeReport, citeResponses, citeRun, requestFact } from '../command/call-evidence.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import type { Command } from '../command/command.ts';
 import { firstOf } from '../parts/first-of.ts';
-import { isHeader } from '../parts/output.ts';
+import { isHeader, type OutputLine } from '../parts/output.ts';
 import { answeredAtUs, type Picture, type Shot } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { answerDrawing } from './answer-step.ts';
@@ -33,12 +33,26 @@ import {
   countOfKinds,
   nameIn,
   type ReadRecord,
+  selectorsOf,
 } from './sources.ts';
 
 type Names = readonly [Named<'what'>, Named<'why'>];
 
-const rowCountOf = ({ terminal }: Reading): number =>
-  terminal.lines.filter((line) => isAnswer(line) && !isHeader(line)).length;
+function printedRecordsOf({ focus, terminal }: Reading): readonly ReadRecord[] {
+  const keys = new Set(terminal.lines.map(({ key }) => key));
+  return focus.returned.filter(({ key }) => keys.has(key));
+}
+
+/** Lines that may stand for a record, although none was found for them. A pipe may leave one word of the header. */
+const unknownRowsOf = ({ terminal }: Reading): readonly OutputLine[] =>
+  terminal.lines.filter(
+    (line) => isAnswer(line) && !line.isRow && !isHeader(line) && /[a-z\d]/.test(line.text),
+  );
+
+/** After a pipe, an unknown line may repeat a record, or be none at all. */
+const hasEveryRow = (read: Reading): boolean =>
+  printedRecordsOf(read).length + (read.isPiped ? 0 : unknownRowsOf(read).length) >=
+  read.focus.returned.length;
 
 const namesakeOf = ({ focus: { elsewhere, missing } }: Reading) =>
   elsewhere.find((one) => nameIn(one) === missing[0]);
@@ -105,7 +119,7 @@ function whatOf(read: Reading): Named<'what'> {
       [findsNoLine(read), unsetOf(read) === '' ? 'read.noLine' : 'read.unset'],
       [read.search !== '' && rows === 0, 'read.grep'],
       [isDecoded(read) && focus.returned.length === 1, 'read.decodes'],
-      [read.revision > 0, 'read.revision'],
+      [read.revision > 0 && form === 'record', 'read.revision'],
       [form === 'kinds', 'read.kinds'],
       [
         form === 'report' && read.sources.slice(1).every(({ returned }) => returned.length === 0),
@@ -115,7 +129,8 @@ function whatOf(read: Reading): Named<'what'> {
       [read.isHistory && rows > 0, 'read.history'],
       [client.value === 'helm', 'read.helm'],
       [rows > 0 && focus.selector !== '' && focus.others.length > 0 && !isPiped, 'read.selected'],
-      [rows > 0, rowCountOf(read) < focus.returned.length ? 'read.someRows' : 'read.rows'],
+      [rows > 0 && hasEveryRow(read), 'read.rows'],
+      [rows > 0 && unknownRowsOf(read).length === 0, 'read.someRows'],
       [isPiped, 'read.piped'],
       [isWhole, 'read.document'],
       [read.selection.length === 1, 'read.picked'],
@@ -179,14 +194,17 @@ const countOfAll = (records: readonly ReadRecord[]): Fact<number> =>
 const factOf = (value: string, record: ReadRecord): Fact => fact(value, citeRecord(record).evidence);
 
 function foundVariablesOf(read: Reading): Variables {
-  const { focus, sources, form, terminal } = read;
-  const [first] = focus.returned;
+  const { focus, sources, form, t } = read;
+  const filled = form === 'kinds' ? sources.filter(({ returned }) => returned.length > 0) : [focus];
+  const records = filled.flatMap(({ returned }) => returned);
+  const [first] = records;
   const stale = focus.returned.find(({ key }) => key === read.stale[0]);
-  const rows = new Set(terminal.lines.map(({ key }) => key));
   return {
-    n: countOfAll(form === 'kinds' ? sources.flatMap(({ returned }) => returned) : focus.returned),
+    ...askedVariablesOf(filled[0] ?? focus),
+    ...(filled.length > 1 && { resource: phrasing(t('stage.kinds.mixed')) }),
+    n: countOfAll(records),
     total: countOfAll([...focus.returned, ...focus.others]),
-    shown: countOfAll(focus.returned.filter(({ key }) => rows.has(key))),
+    shown: countOfAll(printedRecordsOf(read)),
     ...(first && {
       first: factOf(elide(nameIn(first), 40), first),
       revision: fact(read.revision, citeRecord(first).evidence),
@@ -233,13 +251,12 @@ export const readPicture: Picture = (exchange, command, t) => {
     atUs: Math.max(answeredAtUs(exchange, command), respondedAtUs(read)),
     chapter: 'answer',
     ...caption(...namesOf(read), {
-      ...askedVariablesOf(focus),
       ...foundVariablesOf(read),
       ...missingVariablesOf(read),
       ...processingVariablesOf(read, command),
       client,
       kinds: countOfKinds(sources),
-      selector: requestFact(elide(focus.selector, 40), focus.calls[0]),
+      selector: requestFact(elide(selectorsOf(focus), 60), focus.calls[0]),
     }),
     subjects: focus.returned.slice(0, 1).map(({ key }) => key),
     draw: answerDrawing(read),

@@ -420,11 +420,12 @@ export function requestShot(read: ReadRequest, isRelated = false): Shot {
   const names = namesOf(first);
   const { direct, cached } = splitOf(read);
   const related = names.length === 1 ? 'read.askOneRelated' : 'read.askRelated';
+  const kinds = sources.some((one) => namesOf(one).length > 1) ? 'read.askKindsByName' : 'read.askKinds';
   const isWatch = origin === 'watched';
   const what = firstOf<Named<'what'>>(
     [
       [isWatch, names.length === 1 ? 'watch.askOne' : 'watch.ask'],
-      [second !== undefined, isRelated ? related : 'read.askKinds'],
+      [second !== undefined, isRelated ? related : kinds],
       [names.length > 0, names.length === 1 ? 'read.askOne' : 'read.askNames'],
       [first.selector !== '' || first.calls[0].query.has('fieldSelector'), 'read.askSelected'],
       [first.namespace !== '', 'read.askNamespace'],

@@ -132,6 +132,10 @@ export function kindsOf(source: Source): string {
 export const hasScopes = (sources: readonly Source[]): boolean =>
   new Set(sources.map(({ namespace, isNamespaced }) => isNamespaced && namespace)).size > 1;
 
+/** A record has to match both the label and the field selector. */
+export const selectorsOf = ({ selector, calls: [{ query }] }: Source): string =>
+  [selector, query.get('fieldSelector')].filter(Boolean).join(',');
+
 /** The caption variables that a source's first request has. */
 export function askedVariablesOf(source: Source): Variables {
   const [call] = source.calls;
@@ -139,7 +143,7 @@ export function askedVariablesOf(source: Source): Variables {
     kind: requestFact(source.kind, call),
     resource: requestFact(kindsOf(source), call),
     namespace: requestFact(source.namespace, call),
-    selector: requestFact(source.selector || (call.query.get('fieldSelector') ?? ''), call),
+    selector: requestFact(selectorsOf(source), call),
   };
 }
 
