@@ -141,15 +141,17 @@ export function unknownKindListing(
     [...groups.values()].flat().find((one) => one.kind.toLowerCase() === own.toLowerCase());
   const namesake = kind === undefined ? undefined : namesakeOf(kind);
   const served = namesake ? versionOf(namesake) : '';
+  const distinct = [...new Map(unknown.map((one) => [one.name, one])).values()];
+  // Only a manifest's kind has a version.
+  const isSeveral = distinct.length > 1 && distinct.every((one) => one.version !== undefined);
   const why = firstOf<'metrics' | 'moved' | 'noDefinition' | 'unknown'>(
     [
       [name === METRICS, 'metrics'],
-      [namesake !== undefined, 'moved'],
+      [namesake !== undefined && !isSeveral, 'moved'],
       [kind !== undefined, 'noDefinition'],
     ],
     'unknown',
   );
-  const distinct = [...new Map(unknown.map((one) => [one.name, one])).values()];
   const missing = distinct.map(
     ({ name: one, version: own = '' }): Entry => ({
       name: one,
@@ -173,7 +175,7 @@ export function unknownKindListing(
       }),
     ),
     lines: briefErrorsOf(lines),
-    ...caption(missing.length > 1 ? 'catalog.unknownKinds' : what, `catalog.${why}`, {
+    ...caption(isSeveral ? 'catalog.unknownKinds' : what, `catalog.${why}`, {
       n: countOf(distinct.map((one) => citeResult(command, one))),
       name: fact(name, report),
       version: fact(version, report),
