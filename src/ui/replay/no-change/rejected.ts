@@ -169,13 +169,15 @@ function whyOf(cause: RefusalKind, chain: readonly ChainLink[], { isProduced }: 
   return isProduced && /required|invalid/.test(cause) ? 'rejected.produced' : `rejected.${cause}`;
 }
 
-/** Requests for several missing objects show them all, in place of the first request. */
-function severalOf(
-  group: readonly Rejection[],
-  t: Translate,
-): Pick<StagesStep, 'content' | 'stored'> | undefined {
+/** One request for each missing object. */
+function missingOf(group: readonly Rejection[]): readonly Call[] {
   const calls = group.filter(({ cause }) => cause === 'missing').map(({ call }) => call);
-  if (new Set(calls.map(({ message }) => message)).size < 2) return undefined;
+  return [...new Map(calls.map((call) => [`${call.attributes.namespace} ${call.message}`, call])).values()];
+}
+
+/** Requests for several missing objects show them all, in place of the first request. */
+function severalOf(calls: readonly Call[], t: Translate): Pick<StagesStep, 'content' | 'stored'> | undefined {
+  if (calls.length < 2) return undefined;
   const lines = calls.map(({ message }) => ({ text: message, isError: true }));
   return {
     content: (scale, width, height) => [outputBox({ lines, t }, scale, { width, height, cue: ANSWERED_AT })],
@@ -203,9 +205,10 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
   const sent = markedOf(rejection, cluster, exchange.run, t);
   const field = fieldNameOf(rejection, sent);
   const client = citedClientOf(exchange, command);
-  const several = severalOf(group, t);
+  const missing = missingOf(group);
+  const several = severalOf(missing, t);
   const calls = group.map((one) => one.call);
-  const n = countOf(calls.map((one) => citeResponses([one])));
+  const n = countOf(missing.map((one) => citeResponses([one])));
   const variables = { ...variablesOf(call, wanted, field, t), client, n };
   const isDeletion = request.verb === 'DELETE' && cause === 'missing';
   const isTolerated = isDeletion && exchange.run.exitCode === 0;
