@@ -202,8 +202,12 @@ function entryView(local: LocalRun, kubeconfig: Kubeconfig, section: Section, is
     return { what: 'local.configSaved', why: 'local.config', hasOutput: true, draw: withCopy(draw, copy, t) };
   const view = { ...captionOf(rows, section, kubeconfig, isEdit, local), draw };
   // The summary has no values of credentials or TLS settings, so the flags say what was set.
-  const field = Object.keys(run.flags).find((name) => /^(?:token|client-|certificate-|insecure-)/.test(name));
-  if (field === undefined || view.what !== 'local.entrySame') return view;
+  const field = Object.keys(run.flags).find((name) =>
+    /^(?:token|username|password|client-|certificate-|insecure-)/.test(name),
+  );
+  const isSet =
+    view.what === 'local.entrySame' || (view.what === 'local.entryChanged' && section === 'users');
+  if (field === undefined || !isSet) return view;
   const set = { look: 'added', note: t('replay.local.newValue', { field }) } as const;
   const sheet = sheetOf(
     kubeconfig,
