@@ -234,13 +234,13 @@ function fanShot(streams: readonly Stream[]): Shot {
     request: observedAll(exchange.calls.map(({ request }) => request)),
     response: observedAll(exchange.calls.map(({ response }) => response)),
   };
+  // Only the latest requests have a stream.
+  const requests = new Map(exchange.calls.map(({ request, onward }) => [onward?.subject, observed(request)]));
   const hidden = byNode.slice(NODES_MAX).map(([node]) => node);
   return {
     atUs: Math.max(answeredAtUs(exchange, command), ...streams.map(endedAtUs)),
     chapter: 'stream',
-    ...caption('stream.logs', 'stream.logs', {
-      n: countOf(streams.map(({ call }) => observed(call.request))),
-    }),
+    ...caption('stream.logs', 'stream.logs', { n: countOf([...requests.values()]) }),
     subjects: [first.key],
     draw(sketch) {
       const [rooms, { scale, isNarrow }] = [roomsOf(sketch), sketch];
