@@ -1,12 +1,21 @@
 /** The first request that a program in a Pod sends: its DNS lookup, and where its connection ends. */
+import { type Peer, sidesThatBlock } from '../../../diagnosis/rules/network/policy-verdict.ts';
 import { parseIp } from '../../../kube/notation/ip-address.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { fact, type Fact } from '../../../protocol/cited-text.ts';
-import { allOf, type Cited, counted, type Evidence, observed, stateOf } from '../../../protocol/evidence.ts';
+import {
+  allOf,
+  type Cited,
+  counted,
+  type Evidence,
+  observed,
+  stateOf,
+  stored,
+} from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { policiesOf, servicePortFor } from '../../forms/network/kernel-tables.ts';
+import { servicePortFor } from '../../forms/network/kernel-tables.ts';
 import { cardOfPart } from '../../trace/hop-search.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import {
@@ -36,7 +45,7 @@ export interface Lookup extends Cited {
 export interface Delivery extends Connection {
   readonly service: KeyedObject | undefined;
   readonly pod: Pod | undefined;
-  /** The names of the NetworkPolicies that isolate either end, if the packet was dropped. */
+  /** The names of the NetworkPolicies on each side that allows no such connection, if the packet was dropped. */
   readonly policies: readonly Fact<string>[];
   /** The connection's ends, and those policies. */
   readonly evidence: Evidence;
@@ -84,22 +93,40 @@ function lookupOf(query: HopEvent, cluster: Snapshot): Lookup {
   };
 }
 
+function blockingPoliciesOf(connection: Connection, cluster: Snapshot): readonly Fact<string>[] {
+  const { first, client, source, server, newDestination } = connection;
+  const peerOf = (key: string, address: string): Peer => {
+    const object = podAt(cluster.trace, key, cluster.us);
+    return { address, pod: object && { key, object } };
+  };
+  const sides = sidesThatBlock(
+    {
+      from: peerOf(client, source),
+      to: peerOf(server, addressOf(newDestination)),
+      protocol: first.verb === 'ping' ? 'ICMP' : 'TCP',
+      port: Number(newDestination.split(':')[1] ?? 0),
+    },
+    cluster.index,
+  );
+  const policies = new Map(
+    sides.flatMap((side) => side.policies.map(({ key, object }) => [key, object] as const)),
+  );
+  return [...policies].map(([key, policy]) => fact(policy.metadata.name ?? '', stored(key, policy)));
+}
+
 function deliveryOf(first: HopEvent, cluster: Snapshot): Delivery {
   const [{ trace }, { atUs }] = [cluster, first];
   const connection = connectionOf(trace, first);
-  const { destination, client, server, outcome } = connection;
+  const { destination, server, outcome } = connection;
   const isNode = nodeEntryPointsAt(trace, atUs).some(({ address }) => address === addressOf(destination));
   const { key = '' } = servicePortFor(trace, destination, isNode, atUs) ?? {};
   const object = cluster.get(key);
-  const isolating = (pod: string, direction: 'Ingress' | 'Egress') =>
-    policiesOf(trace, pod, direction, atUs).map(({ name, evidence }) => fact(name, evidence));
-  const policies =
-    outcome === 'dropped' ? [...isolating(server, 'Ingress'), ...isolating(client, 'Egress')] : [];
+  const policies = outcome === 'dropped' ? blockingPoliciesOf(connection, cluster) : [];
   return {
     ...connection,
     service: object && { key, object },
     pod: podAt(trace, server, atUs),
-    policies: [...new Map(policies.map((one) => [one.value, one])).values()],
+    policies,
     evidence: allOf(observed(first, connection.answer), ...policies.map(({ evidence }) => evidence)),
   };
 }
