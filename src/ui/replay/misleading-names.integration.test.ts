@@ -135,7 +135,7 @@ test('a report is not about a record that it only mentions', () => {
 });
 
 test.each([
-  ['kubectl get jobs,services | grep absent', 'The output for Service kubernetes has no'],
+  ['kubectl get jobs,services | grep absent', ' Services has no'],
   ['kubectl get services,namespaces | grep absent', ' objects has no'],
   [
     'kubectl get namespaces -l kubernetes.io/metadata.name --field-selector metadata.name=default',
