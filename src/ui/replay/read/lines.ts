@@ -47,14 +47,15 @@ export const isSize = ({ text }: OutputLine): boolean => /^\S+: +\d+ bytes$/.tes
 export const isDocument = (lines: readonly OutputLine[]): boolean =>
   /^\s*(?:[{[]|(?:- )?"?[\w-]+"?:(?:\s|$))/.test(lines.find(isAnswer)?.text ?? '');
 
-/** An Event's row does not have its name. */
+/** An Event's row does not have its name, and its message may be empty. */
 function isRowOfEvent({ text }: OutputLine, object: KubeObject): boolean {
-  const { message, involvedObject } = object;
+  const { message = '', reason = '', involvedObject } = object;
   return (
     typeof message === 'string' &&
     text.endsWith(message.trim()) &&
+    text.includes(String(reason)) &&
     isObject(involvedObject) &&
-    text.includes(`/${String(involvedObject['name'])} `)
+    `${text} `.includes(`/${String(involvedObject['name'])} `)
   );
 }
 

@@ -187,6 +187,7 @@ const CASES: readonly Case[] = [
     shows: /\.data\.password\nbase64\(•+\)[^]*\nbase64\(•+\)\n\| base64 -d[^]*plain text/,
   },
   { line: 'kubectl get events', what: 'read.rows', asks: /^(?![^]*Watch cache)/, shows: /Read from etcd/ },
+  { line: 'kubectl get events | sort', what: 'read.rows', shows: /\| sort/ },
   { line: 'kubectl get daemonset web', what: 'read.missing', shows: /other kind:\nDeployment\nweb/ },
   { line: 'kubectl describe rolebinding bob-reads', what: 'read.fields', shows: /User\nbob\nUser\neve/ },
   { line: 'helm ls -n kube-public', what: 'read.noRelease', shows: /NAME +NAMESPACE +REVISION/ },
