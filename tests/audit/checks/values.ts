@@ -107,7 +107,7 @@ function nameProblems(texts: readonly Item[], object: ApiObject, fields: readonl
   // A remark such as "not deleted" may come before the name, and the user's code is drawn as a file.
   const words = codes
     .slice(0, name.includes(' ') ? 2 : 1)
-    .flatMap((text) => text.replace(/\.js$/, '').split(/[\s/]+/))
+    .flatMap((text) => text.replaceAll(/\.js$|"/g, '').split(/[\s/]+/))
     .filter((word) => !/^(?:×\d+|Pod|[A-Z][a-z]?)$/.test(word));
   const isOwn = (word: string) => fields.some(([path, value]) => occursIn(word, `${path.at(-1)}=${value}`));
   return words.length === 0 || words.some(isOwn) ? [] : [`the object has no "${name}"`];

@@ -55,6 +55,8 @@ export interface Comparison {
   readonly lines: readonly OutputLine[];
   /** The bookkeeping field that is written although every value is equal. */
   readonly recorded?: string;
+  /** The write removes that field. */
+  readonly isRemoved?: boolean;
   /** The write of kubectl's annotation, which follows the comparison, and whether the record had one. */
   readonly patch?: (Label & { readonly isFirst: boolean }) | undefined;
 }
@@ -202,24 +204,22 @@ function clientBox(comparison: Comparison, sketch: Sketch, width: number, height
   return boxOf(count);
 }
 
-const recordedBox = (field: string, t: Translate, { label, gap }: Scale): Box =>
+const recordedBox = (field: string, title: string, { label, gap }: Scale): Box =>
   column(
     { padding: gap, paint: surface('var(--now)'), cue: ANSWERED_AT },
-    word(
-      t(field === 'managedFields' ? 'replay.unchanged.written' : 'replay.unchanged.annotated'),
-      label,
-      'var(--nowink)',
-    ),
+    word(title, label, 'var(--nowink)'),
     code(field, Math.max(13, label - 1), 'var(--nowink)'),
   );
 
 function storedBoxes(
-  { records, fields, recorded, t }: Comparison,
+  { records, fields, recorded, isRemoved, t }: Comparison,
   scale: Scale,
   width: number,
 ): readonly (Box | false)[] {
   const count = recorded ? 1 : STORED_MAX;
-  const stamp = recorded !== undefined && recordedBox(recorded, t, scale);
+  const written = recorded === 'managedFields' ? 'written' : 'annotated';
+  const title = t(`replay.unchanged.${isRemoved ? 'unannotated' : written}`);
+  const stamp = recorded !== undefined && recordedBox(recorded, title, scale);
   const rows = fields
     .slice(0, count)
     .map(({ name, value }) => fieldBox(name, value, scale, width - 3 * scale.gap));

@@ -109,6 +109,7 @@ const COMMANDS: readonly (readonly [string, string, ...string[]])[] = [
     'hard limit',
     'not set',
   ],
+  ['kubectl replace -f plain.yaml', 'unchanged.unannotated', 'annotation removed:'],
   ['kubectl get pods --as=bob', 'rejected.authorization', 'bob', 'RBAC in namespace default', 'list pods'],
   ['kubectl get pods --token=wrong', 'rejected.authentication', 'error 401'],
   ['kubectl apply -f web.yaml', 'unchanged.apply', 'web.yaml', 'nginx:1.27', 'equal', 'no write'],

@@ -135,6 +135,16 @@ function recordedKeysOf({ calls }: Exchange, { trace }: Command): readonly strin
   return calls.every(isRecordOnly) ? [...new Set(calls.map(({ request }) => request.subject))] : [];
 }
 
+/** A replacement has no annotation unless its manifest does. */
+function recordedNameOf(
+  sendsAnnotation: boolean,
+  hadAnnotation: boolean,
+  stored: KubeObject | undefined,
+): `unchanged.${'annotated' | 'unannotated' | 'recorded'}` {
+  if (hadAnnotation && !hasLastApplied(stored)) return 'unchanged.unannotated';
+  return sendsAnnotation ? 'unchanged.annotated' : 'unchanged.recorded';
+}
+
 /** Motions draw every other write. */
 export const recordedPicture: Picture = (exchange, command, t) => {
   const keys = recordedKeysOf(exchange, command);
@@ -148,6 +158,7 @@ export const recordedPicture: Picture = (exchange, command, t) => {
   const client = citedClientOf(exchange, command);
   const reads = exchange.allCalls.filter(({ kind }) => kind === 'read');
   const isFirst = !hasLastApplied(command.trace.objectAt(call.request.subject, call.request.atUs)?.object);
+  const name = recordedNameOf(isAnnotation, !isFirst, cluster.get(call.request.subject));
   const patch = isAnnotation && reads.length > 0 ? { ...requestLabelOf(exchange.calls), isFirst } : undefined;
   const records = keys.flatMap((key) => storedRecordOf(key, cluster) ?? []);
   // kubectl compares the versions from before its patch.
@@ -172,9 +183,9 @@ export const recordedPicture: Picture = (exchange, command, t) => {
       text: text.replace(/ which .*/, ' …'),
       isWrapped: true,
     })),
-    recorded: isAnnotation ? 'last-applied-configuration' : 'managedFields',
+    recorded: name === 'unchanged.recorded' ? 'managedFields' : 'last-applied-configuration',
+    isRemoved: name === 'unchanged.unannotated',
   });
-  const name = isAnnotation ? 'unchanged.annotated' : 'unchanged.recorded';
   const texts = caption(name, name, { client });
   return [{ atUs, chapter: 'answer', ...texts, subjects: keys.slice(0, 1), draw }];
 };
