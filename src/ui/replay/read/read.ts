@@ -1,10 +1,10 @@
 /** A read, in two clicks: the request, and the records that become the output. */
-import { citeResponses } from '../command/call-evidence.ts';
-import { counted, type Evidence } from '../../../protocol/evidence.ts';
-import type { Text } from '../../../protocol/text.ts';
+import { countOf, type Fact, fact, phrasing, type Variables } from '../../../protocol/cited-text.ts';
+import { citeReport, citeResponses, citeRun, requestFact } from '../command/call-evidence.ts';
 import { elide } from '../../diagram/measure-text.ts';
+import type { Command } from '../command/command.ts';
 import { firstOf } from '../parts/first-of.ts';
-import { isHeader } from '../parts/output.ts';
+import { isHeader, type OutputLine } from '../parts/output.ts';
 import { answeredAtUs, type Picture, type Shot } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { answerDrawing } from './answer-step.ts';
@@ -26,12 +26,33 @@ import {
 import { unsetFieldOf } from './printed-fields.ts';
 import { countOfRecords } from './records.ts';
 import { requestShot } from './request-step.ts';
-import { nameIn, kindsOf } from './sources.ts';
+import {
+  askedVariablesOf,
+  citeMissing,
+  citeRecord,
+  countOfKinds,
+  nameIn,
+  type ReadRecord,
+  selectorsOf,
+} from './sources.ts';
 
 type Names = readonly [Named<'what'>, Named<'why'>];
 
-const rowCountOf = ({ terminal }: Reading): number =>
-  terminal.lines.filter((line) => isAnswer(line) && !isHeader(line)).length;
+function printedRecordsOf({ focus, terminal }: Reading): readonly ReadRecord[] {
+  const keys = new Set(terminal.lines.map(({ key }) => key));
+  return focus.returned.filter(({ key }) => keys.has(key));
+}
+
+/** Lines that may stand for a record, although none was found for them. A pipe may leave one word of the header. */
+const unknownRowsOf = ({ terminal }: Reading): readonly OutputLine[] =>
+  terminal.lines.filter(
+    (line) => isAnswer(line) && !line.isRow && !isHeader(line) && /[a-z\d]/.test(line.text),
+  );
+
+/** After a pipe, an unknown line may repeat a record, or be none at all. */
+const hasEveryRow = (read: Reading): boolean =>
+  printedRecordsOf(read).length + (read.isPiped ? 0 : unknownRowsOf(read).length) >=
+  read.focus.returned.length;
 
 const namesakeOf = ({ focus: { elsewhere, missing } }: Reading) =>
   elsewhere.find((one) => nameIn(one) === missing[0]);
@@ -39,14 +60,15 @@ const namesakeOf = ({ focus: { elsewhere, missing } }: Reading) =>
 const unsetOf = ({ focus: { returned }, search }: Reading): string =>
   (returned.length === 1 && returned[0] && unsetFieldOf(returned[0].object, search)) || '';
 
-const missingCountOf = ({ sources }: Reading): number => sources.flatMap(({ missing }) => missing).length;
+const missingOf = ({ sources }: Reading): readonly Fact[] =>
+  sources.flatMap((source) => source.missing.map((name) => fact(name, citeMissing(name, source))));
 
 function nothingFound(read: Reading): Names {
   const { focus, client, form } = read;
   const isMissing = focus.missing.length > 0;
   const why = firstOf<Named<'why'>>(
     [
-      [client === 'helm', 'read.helm'],
+      [client.value === 'helm', 'read.helm'],
       [namesakeOf(read) !== undefined, 'read.misplaced'],
       [namesakesOf(read).length > 0, 'read.otherKind'],
       [lacksNamespace(read), 'read.noNamespace'],
@@ -60,11 +82,11 @@ function nothingFound(read: Reading): Names {
   const what = firstOf<Named<'what'>>(
     [
       [isMissing && lacksNamespace(read), 'read.missingNamespace'],
-      [missingCountOf(read) > 1, 'read.missingAll'],
+      [missingOf(read).length > 1, 'read.missingAll'],
       [isMissing, 'read.missing'],
       [form === 'kinds', 'read.noKinds'],
       [missingReleaseOf(read) !== '', 'read.missingRelease'],
-      [client === 'helm', 'read.noRelease'],
+      [client.value === 'helm', 'read.noRelease'],
       [lacksNamespace(read), 'read.noNamespace'],
       [focus.selector === '' && focus.others.length === 0, 'read.none'],
     ],
@@ -97,17 +119,18 @@ function whatOf(read: Reading): Named<'what'> {
       [findsNoLine(read), unsetOf(read) === '' ? 'read.noLine' : 'read.unset'],
       [read.search !== '' && rows === 0, 'read.grep'],
       [isDecoded(read) && focus.returned.length === 1, 'read.decodes'],
-      [read.revision > 0, 'read.revision'],
+      [read.revision > 0 && form === 'record', 'read.revision'],
       [form === 'kinds', 'read.kinds'],
       [
         form === 'report' && read.sources.slice(1).every(({ returned }) => returned.length === 0),
         'read.alone',
       ],
-      [form === 'report', client === 'helm' ? 'read.release' : 'read.combined'],
+      [form === 'report', client.value === 'helm' ? 'read.release' : 'read.combined'],
       [read.isHistory && rows > 0, 'read.history'],
-      [client === 'helm', 'read.helm'],
+      [client.value === 'helm', 'read.helm'],
       [rows > 0 && focus.selector !== '' && focus.others.length > 0 && !isPiped, 'read.selected'],
-      [rows > 0, rowCountOf(read) < focus.returned.length ? 'read.someRows' : 'read.rows'],
+      [rows > 0 && hasEveryRow(read), 'read.rows'],
+      [rows > 0 && unknownRowsOf(read).length === 0, 'read.someRows'],
       [isPiped, 'read.piped'],
       [isWhole, 'read.document'],
       [read.selection.length === 1, 'read.picked'],
@@ -125,7 +148,7 @@ function whyOf(read: Reading): Named<'why'> {
   return firstOf<Named<'why'>>(
     [
       [read.stale.length > 0, 'read.stale'],
-      [client === 'helm', 'read.helm'],
+      [client.value === 'helm', 'read.helm'],
       [terminal.lines.some(({ hasSecret }) => hasSecret), 'read.secret'],
       [
         run.command === 'kubectl describe' && focus.kind === 'Secret' && terminal.lines.some(isSize),
@@ -165,58 +188,77 @@ function namesOf(read: Reading): Names {
 const respondedAtUs = ({ calls }: Reading): number =>
   Math.max(...calls.map(({ response }) => response?.dueAtUs ?? 0));
 
-const askedParamsOf = (read: Reading): Text['params'] => ({
-  first: elide(read.focus.returned[0]?.object.metadata.name ?? '', 40),
-  total: read.focus.returned.length + read.focus.others.length,
-  selector: elide(read.focus.selector, 40),
-  search: read.search,
-  tool: read.run.stages[0]?.command ?? '',
-  field: unsetOf(read) || elide(read.selection[0] ?? '', 40),
-  revision: read.revision,
-  asked: missingCountOf(read),
-});
+const countOfAll = (records: readonly ReadRecord[]): Fact<number> =>
+  fact(records.length, countOfRecords(records));
 
-/** The records that a caption counts or names. The picture may have no room for them. */
-function captionEvidenceOf(read: Reading): readonly Evidence[] {
-  const { focus, sources, terminal } = read;
-  const rows = new Set(terminal.lines.map(({ key }) => key));
-  const groups = [
-    focus.returned,
-    focus.returned.filter(({ key }) => rows.has(key)),
-    [...focus.returned, ...focus.others],
-    sources.flatMap(({ returned }) => returned),
-    [namesakeOf(read) ?? []].flat(),
-  ];
-  const kinds = counted(sources.map(({ calls }) => ({ evidence: citeResponses(calls) })));
-  return [...groups.map(countOfRecords), kinds];
+const factOf = (value: string, record: ReadRecord): Fact => fact(value, citeRecord(record).evidence);
+
+function foundVariablesOf(read: Reading): Variables {
+  const { focus, sources, form, t } = read;
+  const filled = form === 'kinds' ? sources.filter(({ returned }) => returned.length > 0) : [focus];
+  const records = filled.flatMap(({ returned }) => returned);
+  const [first] = records;
+  const stale = focus.returned.find(({ key }) => key === read.stale[0]);
+  return {
+    ...askedVariablesOf(filled[0] ?? focus),
+    ...(filled.length > 1 && { resource: phrasing(t('stage.kinds.mixed')) }),
+    n: countOfAll(records),
+    total: countOfAll([...focus.returned, ...focus.others]),
+    shown: countOfAll(printedRecordsOf(read)),
+    ...(first && {
+      first: factOf(elide(nameIn(first), 40), first),
+      revision: fact(read.revision, citeRecord(first).evidence),
+    }),
+    ...(stale && { node: factOf(nodeOf(stale.object), stale) }),
+  };
+}
+
+function missingVariablesOf(read: Reading): Variables {
+  const missing = missingOf(read);
+  const misplaced = namesakeOf(read);
+  const [namesake] = namesakesOf(read);
+  const related = emptySourceOf(read);
+  return {
+    asked: countOf(missing.map(({ evidence }) => evidence)),
+    release: requestFact(missingReleaseOf(read), read.focus.calls[0]),
+    ...(missing[0] && { name: missing[0] }),
+    ...(misplaced && { other: factOf(misplaced.object.metadata.namespace ?? '', misplaced) }),
+    ...(namesake && { namesake: factOf(namesake.object.kind, namesake) }),
+    ...(related && { related: fact(related.kind, citeResponses(related.calls)) }),
+  };
+}
+
+/** What the user's computer does with the records. */
+function processingVariablesOf(read: Reading, command: Command): Variables {
+  const { run, focus, search, selection } = read;
+  const [stage = run] = run.stages;
+  const filter = citeRun(command, stage);
+  const [first] = focus.returned;
+  const unset = unsetOf(read);
+  const redirection = citeReport(command, ({ stdout }) => stdout.to === 'file' && stdout.path === run.file);
+  return {
+    search: fact(search, filter),
+    tool: fact(stage.command, filter),
+    field: first && unset !== '' ? factOf(unset, first) : fact(elide(selection[0] ?? '', 40), filter),
+    file: fact(elide(run.file, 30), redirection),
+  };
 }
 
 export const readPicture: Picture = (exchange, command, t) => {
   const read = readingOf(exchange, command, t);
-  const { client, focus, sources, cluster, stale, run, form } = read;
-  const staleObject = cluster.get(stale[0] ?? '');
+  const { client, focus, sources, form } = read;
   const answer: Shot = {
     atUs: Math.max(answeredAtUs(exchange, command), respondedAtUs(read)),
     chapter: 'answer',
     ...caption(...namesOf(read), {
+      ...foundVariablesOf(read),
+      ...missingVariablesOf(read),
+      ...processingVariablesOf(read, command),
       client,
-      kind: focus.kind,
-      kinds: sources.length,
-      resource: kindsOf(focus),
-      namespace: focus.namespace,
-      release: missingReleaseOf(read),
-      name: sources.flatMap(({ missing }) => missing)[0] ?? '',
-      other: namesakeOf(read)?.object.metadata.namespace ?? '',
-      namesake: namesakesOf(read)[0]?.object.kind ?? '',
-      related: emptySourceOf(read)?.kind ?? '',
-      node: staleObject ? nodeOf(staleObject) : '',
-      file: elide(run.file, 30),
-      n: form === 'kinds' ? sources.flatMap(({ returned }) => returned).length : focus.returned.length,
-      shown: rowCountOf(read),
-      ...askedParamsOf(read),
+      kinds: countOfKinds(sources),
+      selector: requestFact(elide(selectorsOf(focus), 60), focus.calls[0]),
     }),
     subjects: focus.returned.slice(0, 1).map(({ key }) => key),
-    evidence: captionEvidenceOf(read),
     draw: answerDrawing(read),
   };
   // In a line with several commands, the gates are beside the point. A 404 would show the same card twice.
