@@ -55,7 +55,7 @@ const isUnset = (value: unknown): boolean =>
 /** `isDashed: true` becomes `dashed`. */
 function propertiesOf(object: object): readonly string[] {
   return Object.entries(object)
-    .filter(([key, value]) => !GEOMETRY.has(key) && !isUnset(value))
+    .filter(([key, value]) => !GEOMETRY.has(key) && key !== 'field' && !isUnset(value))
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([key, value]) => {
       if (value === true) return key.replace(/^(?:is|has)([A-Z])/, (_, first: string) => first.toLowerCase());

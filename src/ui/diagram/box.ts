@@ -22,6 +22,8 @@ export interface BoxOptions {
   readonly paint?: Paint;
   readonly target?: Target;
   readonly evidence?: Evidence | undefined;
+  /** See `Item.field`. The texts inside it inherit it. */
+  readonly field?: string;
   /** See `Item.cue`. Children inherit it. */
   readonly cue?: number;
   /** Children inherit it. */
@@ -115,12 +117,17 @@ function childRects(box: Box, area: Rect): readonly Rect[] {
 const nameOf = (paint: Paint): string =>
   paint.kind === 'text' ? `"${paint.text}"` : paint.kind === 'icon' ? paint.name : paint.kind;
 
+type Inherited = { readonly [Key in 'cue' | 'opacity' | 'field']?: Box[Key] | undefined };
+
+const fieldOf = (paint: Paint | undefined, field: string | undefined): Pick<Item, 'field'> =>
+  field && paint?.kind === 'text' ? { field } : {};
+
 /** Places a box in an area that is at least its size. Boxes without an id, paint or evidence only arrange others. */
 export function arrange(root: Box, area: Rect): readonly Item[] {
   const items: Item[] = [];
   const counts = new Map<string, number>();
-  const place = (box: Box, at: Rect, parent: string, inherited: number | undefined, faded?: number): void => {
-    const { paint, target, evidence, cue = inherited, opacity = faded } = box;
+  const place = (box: Box, at: Rect, parent: string, outer: Inherited): void => {
+    const { paint, target, evidence, cue = outer.cue, opacity = outer.opacity, field = outer.field } = box;
     let id = box.id ?? (paint ? `${parent} ${nameOf(paint)}` : evidence && `${parent} ${evidence.kind}`);
     if (id !== undefined) {
       const count = counts.get(id) ?? 0;
@@ -135,12 +142,13 @@ export function arrange(root: Box, area: Rect): readonly Item[] {
         cue,
         ...(evidence && { evidence }),
         ...(opacity !== undefined && { opacity }),
+        ...fieldOf(paint, field),
       });
     }
     for (const [i, inner] of childRects(box, at).entries())
-      place(box.children[i] as Box, inner, id ?? parent, cue, opacity);
+      place(box.children[i] as Box, inner, id ?? parent, { cue, opacity, field });
   };
-  place(root, area, '', undefined);
+  place(root, area, '', {});
   return items;
 }
 

@@ -76,6 +76,8 @@ export interface Item {
   readonly target: Target | undefined;
   /** Set on a card, a count and the label of an arrow. */
   readonly evidence?: Evidence;
+  /** The field of its card's object that a text shows: its path, or else its name. */
+  readonly field?: string;
   /** The progress of a motion at which the item appears or changes. Without it, as soon as it is in place. */
   readonly cue: number | undefined;
   readonly way?: Way | undefined;

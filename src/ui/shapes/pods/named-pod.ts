@@ -40,7 +40,7 @@ export function podName({ name, suffix }: NamedPod, size: number, width: number,
     suffix !== '' && text(suffix, { size: Math.max(SMALL.label, size * 0.8), colour: ink, isMono: true });
   const letters = Math.floor((width - (tail ? tail.width + 5 : 0)) / (size * MONO_ADVANCE_IN_EM));
   return row(
-    { gap: 5 },
+    { gap: 5, field: 'metadata.name' },
     (letters > 2 || !tail) && code(elide(name, clamp(letters, 3, NAME_LETTERS_MAX)), size, ink),
     tail,
   );
@@ -70,7 +70,10 @@ function sandboxBox(
       row(
         { gap: 5 },
         icon('container', SMALL.label, isRunning ? GROUND : INK),
-        code(elide(name, 14), SMALL.label, isRunning ? GROUND : INK),
+        {
+          ...code(elide(name, 14), SMALL.label, isRunning ? GROUND : INK),
+          field: `spec.containers[${name}].name`,
+        },
         state !== '' && word(state, SMALL.label, INK),
       ),
       pulled !== null && bar(pulled, 100, 5, colour),

@@ -114,7 +114,7 @@ export function podLabel(
   width: number,
   ink: string,
 ): Box {
-  const own = fittedCode(name, scale.subject, width, ink);
+  const own = { ...fittedCode(name, scale.subject, width, ink), field: 'metadata.name' };
   if (prefix === undefined) return own;
   const app = (one: number) => word(prefix, one, ink);
   const forms = [row({ gap: 6 }, app(scale.label), own), centred({}, app(SMALL.label), own), own];
@@ -145,7 +145,7 @@ export function openPodBox(pod: PodView, scale: Scale, cue: number, width: numbe
     const { paint, ink } = blockLook({ state: own }, colour);
     const [symbol, text] = [icon('container', size, ink), (own === 'terminating' && grace) || note];
     const forms = [
-      [symbol, code(name, size, ink), word(text, size, ink)],
+      [symbol, { ...code(name, size, ink), field: `spec.containers[${name}].name` }, word(text, size, ink)],
       [symbol, word(text, size, ink)],
       [word(text, size, ink)],
       [word(text, SMALL.label, ink)],

@@ -33,6 +33,8 @@ export interface Mark {
 
 export interface Field {
   readonly name: string;
+  /** As `leavesOf` writes it. Without it, the name says which field it is. */
+  readonly fieldPath?: string;
   readonly value: string;
   /** `stamp` was just written, `blank` is unset, and `mismatch` is a label that a selector misses. */
   readonly look: 'text' | 'stamp' | 'blank' | 'label' | 'mismatch';

@@ -173,7 +173,7 @@ export function valueBox(given: Field, colour: string, scale: Scale, isStacked =
   const field = withPrefix(given, scale);
   const { was, slots } = field;
   const old = was !== undefined && formerBox(was, field.name === 'label', scale);
-  const value = lookOf(field, colour, scale, linesMax);
+  const value = { ...lookOf(field, colour, scale, linesMax), field: field.fieldPath ?? field.name };
   // A line through a digit or two makes them hard to read.
   if (was !== undefined && was.length < 4)
     return row(

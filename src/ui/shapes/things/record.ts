@@ -62,8 +62,10 @@ export interface RecordName extends Pick<RecordLook, 'colour' | 'state'> {
   readonly name: string;
 }
 
-export const recordName = ({ name, colour, state }: Omit<RecordName, 'kind'>, size: number): Box =>
-  code(name, size, state === 'gone' ? QUIET : inkOf(colour));
+export const recordName = ({ name, colour, state }: Omit<RecordName, 'kind'>, size: number): Box => ({
+  ...code(name, size, state === 'gone' ? QUIET : inkOf(colour)),
+  field: 'metadata.name',
+});
 
 /** The kind above or before the name, with room for the folded corner. */
 export function recordTitle(

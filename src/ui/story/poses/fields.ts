@@ -120,6 +120,7 @@ export function stampOf({ kind }: KubeObject, { path, before, after }: FieldChan
     kind === 'Secret' && path.startsWith('data.') ? HIDDEN : isShortened ? shortImage(value) : value || '""';
   return {
     name,
+    fieldPath: path,
     look: 'stamp',
     ...(isShortened && after !== undefined && { prefix }),
     ...(path.startsWith('metadata.labels.') && { isLabel: true }),
