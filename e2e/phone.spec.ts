@@ -184,3 +184,14 @@ test('a finger and a screen keyboard are enough', async ({ page }) => {
     await expectAboveKeyboard(page.getByRole('dialog'));
   });
 });
+
+test('a tap on an arrow opens its evidence below the whole picture', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/#intro/3');
+  await page.locator('[data-focus^="evidence:events"]').first().tap();
+  const panel = page.getByRole('complementary', { name: 'Evidence' });
+  await expect(panel.getByText('201 Created')).toBeInViewport();
+  await expect(sceneOf(page).getByRole('img', { name: /./ }).first()).toBeInViewport(WHOLLY);
+  await panel.getByRole('button', { name: /^WAL/ }).tap();
+  await expect(panel.getByRole('figure', { name: /^Replication/ })).toBeInViewport();
+});

@@ -1,14 +1,17 @@
 /** The part of the screen that the picture may use. */
-import { type RefObject, useLayoutEffect, useMemo, useState } from 'react';
+import { type RefObject, use, useLayoutEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { clamp, type Size } from '../diagram/geometry.ts';
 import { type ScreenScale, useScreenScale } from '../kit/screen-scale.ts';
+import { useMediaQuery } from '../kit/use-media-query.ts';
 import type { StoryStep } from '../narration/story-step.ts';
 import { openPartOf } from '../session/canvas.ts';
-import { useSessionState } from '../session/hooks.ts';
+import { useSession, useSessionState } from '../session/hooks.ts';
 import { lessonOf } from '../session/place.ts';
 import { evidenceRoom } from '../widgets/subjects/evidence-room.ts';
 import type { Canvas } from '../pictures/canvas-size.ts';
+import { MEMBERS_HEIGHT } from './evidence/member-logs.ts';
+import { EvidencePanelState, heldPictureOf, SHEET_QUERY } from './evidence/panel-link.ts';
 import { useStable } from './use-stable.ts';
 
 /** On a larger screen, such as a projector's, the whole picture is enlarged. */
@@ -37,6 +40,14 @@ function cornerOf(root: Element | null): Size {
 /** The zoom at which a picture is shown on a canvas of this size. */
 function pictureZoomOf({ width, height }: Size, { pictureMin, pictureMax }: ScreenScale): number {
   return clamp(Math.min(width / AREA_MAX.width, height / AREA_MAX.height), pictureMin, pictureMax);
+}
+
+function usePanel(): Canvas['panel'] {
+  const isOpen = use(EvidencePanelState) === 'open';
+  const hasEntry = useStore(heldPictureOf(useSession()), ({ entry }) => entry !== undefined);
+  // Above a sheet, the Raft diagram needs the height more.
+  const etcdFooter = !useMediaQuery(SHEET_QUERY) && hasEntry ? MEMBERS_HEIGHT : 0;
+  return useMemo(() => (isOpen ? { etcdFooter } : undefined), [isOpen, etcdFooter]);
 }
 
 export interface Room {
@@ -70,12 +81,14 @@ export function useRoom(
   // oxlint-disable-next-line react/set-state-in-effect -- the switch is measured before the picture is painted
   useLayoutEffect(() => setMeasured(cornerOf(root.current)), [root, page]);
   const corner = useStable(measured);
+  const panel = usePanel();
   return useMemo(() => {
     const zoom = Math.max(isLarge ? LARGE_TEXT_ZOOM : 1, pictureZoomOf(screen, scale));
     const canvasOf = (step: StoryStep | undefined): Canvas => {
       const { right = 0, bottom = 0 } = (isStill ? undefined : evidence[step?.what.code ?? '']) ?? {};
       return {
         hasButtons,
+        ...(panel && { panel }),
         prefersLargeText: scale.prefersLargeText,
         width: Math.max(1, screen.width - right) / zoom,
         height: Math.max(1, screen.height - bottom) / zoom,
@@ -83,5 +96,5 @@ export function useRoom(
       };
     };
     return { zoom, canvasOf };
-  }, [screen, scale, isLarge, isStill, hasButtons, evidence, corner]);
+  }, [screen, scale, isLarge, isStill, hasButtons, evidence, corner, panel]);
 }

@@ -74,13 +74,17 @@ function drawIdleWires(
   }
 }
 
+function overflow(sketch: Sketch): void {
+  sketch.fill(row({ id: 'overflow' }), { ...sketch.area, height: sketch.area.height + 1 });
+}
+
 function draw(sketch: Sketch, plan: StoryPlan, index: number): void {
   const picture = plan.pictures[index] as FloorPicture;
   sketch.paint(PLANE, FLOOR, plan.floor);
   for (const [id, box] of plan.boxes[index] ?? []) sketch.fill({ ...box, id }, plan.rects.get(id));
   if (!plan.fits) {
     // All steps then go on to the next scale together, even one that would fit by itself.
-    sketch.fill(row({ id: 'overflow' }), { ...sketch.area, height: sketch.area.height + 1 });
+    overflow(sketch);
     if (sketch.scale.subject > SMALL.subject) return;
   }
   const drawer = new WireDrawer(sketch, PLANE);
@@ -100,6 +104,9 @@ export function drawStory(sources: readonly PictureSource[]): readonly Drawing[]
     planStory(sources, ...(JSON.parse(key) as [Rect, Scale, boolean])),
   );
   return sources.map((_, index) => (sketch) => {
-    draw(sketch, planOf(JSON.stringify([sketch.area, sketch.scale, sketch.isNarrow])), index);
+    const plan = planOf(JSON.stringify([sketch.area, sketch.scale, sketch.isNarrow]));
+    // Beside the Evidence panel, a fourth column would leave the subject too little room.
+    if (sketch.mayStack && plan.pictures.some(({ users }) => users)) overflow(sketch);
+    else draw(sketch, plan, index);
   });
 }

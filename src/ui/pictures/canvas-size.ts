@@ -14,4 +14,6 @@ export interface Canvas extends Size {
   readonly hasButtons?: boolean;
   /** The largest text is tried even if the canvas is narrow. */
   readonly prefersLargeText?: boolean;
+  /** The Evidence panel is open, so the picture holds still. It may ask for this height at the bottom of etcd. */
+  readonly panel?: { readonly etcdFooter: number } | undefined;
 }

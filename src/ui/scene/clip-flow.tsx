@@ -2,6 +2,7 @@
 import { type ReactNode, type RefObject, useMemo } from 'react';
 import { EvidenceLayer } from '../canvas/evidence/evidence-layer.tsx';
 import { useFitted } from '../canvas/evidence/use-fitted.ts';
+import { useHeightAboveSheet } from '../canvas/evidence/use-height-above-sheet.ts';
 import type { Frame } from '../diagram/frame.ts';
 import type { Size } from '../diagram/geometry.ts';
 import { useAtPlayhead } from '../session/hooks.ts';
@@ -47,6 +48,7 @@ export function ClipFlow({ root, screen, clip, replaced }: ClipFlowProps) {
   const before = useBefore(held, occasion, replaced);
   const frame = useWallGlide(before, played, motionInMs ?? HANDOVER_IN_MS, motionInMs !== undefined);
   useOfferedFrame(held);
+  useHeightAboveSheet(root, frameOn, canvas, room.zoom);
   const fitted = useFitted(held, { x: 0, y: 0, ...held.size }, screen, room.zoom);
   const camera = useCamera(fitted, screen);
   const { zoomTo } = camera;

@@ -4,6 +4,7 @@ import { ChevronLeft, type LucideIcon, Table2 } from 'lucide-react';
 import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useMemo, Suspense } from 'react';
 import { EvidenceLayer } from '../canvas/evidence/evidence-layer.tsx';
 import { useFitted } from '../canvas/evidence/use-fitted.ts';
+import { useHeightAboveSheet } from '../canvas/evidence/use-height-above-sheet.ts';
 import { listenForKeys } from '../canvas/input/keyboard.ts';
 import type { Size } from '../diagram/geometry.ts';
 import { Button, IconButton } from '../kit/button.tsx';
@@ -22,7 +23,7 @@ import { NO_SIZE, sizeOfRect, useRoom } from '../canvas/use-room.ts';
 import { useStable } from '../canvas/use-stable.ts';
 import { FrameView } from '../canvas/frame-view.tsx';
 import { type Canvas, ROOMY_FROM_WIDTH } from '../pictures/canvas-size.ts';
-import { replayFrameOf } from '../pictures/replay/layout.ts';
+import { layout, replayFrameOf } from '../pictures/replay/layout.ts';
 import { motionFrames } from '../pictures/replay/motion-frames.ts';
 import { lazy } from '../../base/lazy.ts';
 import { needsRemedy } from '../story/motions/schedule.ts';
@@ -91,6 +92,7 @@ function StepCanvas({ root, screen, step, guess, onGuess }: StepCanvasProps) {
   const { nodes, closeUp } = shown.pose();
   const frame = replayFrameOf(shown.pose(), canvas);
   const extent = useStable({ x: 0, y: 0, ...frame.size });
+  useHeightAboveSheet(root, (area) => layout(shown.pose(), area), canvas, room.zoom);
   const fitted = useFitted(frame, extent, screen, room.zoom);
   const camera = useCamera(fitted, screen);
 

@@ -29,6 +29,7 @@ import { type Camera, useCamera } from '../canvas/use-camera.ts';
 import { NO_SIZE, sizeOfRect, unscaled, useRoom } from '../canvas/use-room.ts';
 import { type Shown, useScene } from './use-scene.ts';
 import { useFitted } from '../canvas/evidence/use-fitted.ts';
+import { useHeightAboveSheet } from '../canvas/evidence/use-height-above-sheet.ts';
 import { detailZoomOf, useViewing, zoomStepOf } from '../canvas/use-viewing.ts';
 import { useReplacedFrame } from '../canvas/use-wall-glide.ts';
 import { arrangementOf } from '../pictures/cluster/layout/cluster-places.ts';
@@ -152,6 +153,7 @@ function Flow({
     canvas: { width, height, zoom = 1 },
   } = shown;
   const held = heldFrameOf(shown);
+  useHeightAboveSheet(root, shown.layOut, shown.canvas, room.zoom, screen.height - height * room.zoom);
   const fitted = useFitted(held, extent, { width: width * room.zoom, height: height * room.zoom }, room.zoom);
   const camera = useCamera(fitted, screen);
   if (isMoved !== camera.isMoved) setIsMoved(camera.isMoved);

@@ -17,7 +17,8 @@ import { withOutcome } from '../hands-on/preview/outcome.ts';
 import { type Canvas, MARGIN } from '../pictures/canvas-size.ts';
 import { type ClusterFrame, clusterFrameOf, placesFor } from '../pictures/cluster/layout/cluster-layout.ts';
 import type { Placed } from '../pictures/cluster/layout/cluster-places.ts';
-import { replayFrameOf } from '../pictures/replay/layout.ts';
+import type { Layout } from '../pictures/clip.ts';
+import { layout, replayFrameOf } from '../pictures/replay/layout.ts';
 import { cardRectsOf } from '../pictures/cluster/layout/routes.ts';
 import { lazy } from '../../base/lazy.ts';
 import { clusterReader } from '../pictures/cluster/pose/cluster-reader.ts';
@@ -74,6 +75,8 @@ export interface Shown {
   readonly hasMoves: boolean;
   /** What must be visible. */
   readonly extent: Rect;
+  /** The same picture on another canvas. */
+  readonly layOut: Layout;
 }
 
 const ownPictureOf = (step: StageStep, isShown: boolean): StageStep | undefined =>
@@ -156,7 +159,12 @@ export function useScene({
     inflate(offsetBy(cards.cards.get(id) as Rect, offset), MARGIN),
   );
   const extent = useStable(boundsOf([scaled({ x: 0, y: 0, ...size }, 1 / zoom), ...moved]));
+  const layOut = (area: Canvas) =>
+    pose
+      ? { wires: [], labels: [], ...placesFor(pose, { ...area, zoom: 1 }) }
+      : layout((step as StageStep).pose(), area);
   return {
+    layOut,
     step,
     stepBefore,
     scene,

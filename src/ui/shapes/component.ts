@@ -42,6 +42,10 @@ export interface StepStyle extends Fit {
   readonly width: number;
   /** The width that a Reason inside a card may fill. */
   readonly reasonWidth?: number;
+  /** See `Canvas.panel`. */
+  readonly panel?: { readonly etcdFooter: number } | undefined;
+  /** The picture is a strip above the Evidence panel. */
+  readonly isLow?: boolean;
 }
 
 export interface CloseUpStyle extends StepStyle {

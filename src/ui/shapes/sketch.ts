@@ -37,6 +37,8 @@ export class Sketch {
   readonly area: Rect;
   readonly scale: Scale;
   readonly isNarrow: boolean;
+  /** The Evidence panel is open, and the stacked form is tried if this one does not fit. */
+  mayStack = false;
   readonly items: Item[] = [];
   readonly wires: Wire[] = [];
   readonly labels: Item[] = [];

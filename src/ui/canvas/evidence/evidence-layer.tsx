@@ -11,7 +11,10 @@ import { useText } from '../../kit/i18n.ts';
 import { clickedCitationOf, openEvidence } from '../../session/citation.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { usePartNames } from '../../session/use-part-names.ts';
+import { FrameView } from '../frame-view.tsx';
 import css from './evidence-layer.module.css';
+import { marksOf } from './marks.ts';
+import { memberLogsIn } from './member-logs.ts';
 import { EvidencePanelState, heldPictureOf } from './panel-link.ts';
 import { type CitedShape, citedShapesOf } from './shapes.ts';
 import { type Summary, summaryOf } from './summary.ts';
@@ -19,8 +22,6 @@ import { type Summary, summaryOf } from './summary.ts';
 const EVERYWHERE: Rect = { x: -1e4, y: -1e4, width: 3e4, height: 3e4 };
 /** A smaller shape takes the pointer around it too. */
 const TOUCH_SIZE = 32;
-/** A highlighter would not show on a solid block, so its text gets an outline. */
-const INKS_ON_FILL = new Set(['var(--s1)', 'var(--pill-ink)', 'var(--nowink)']);
 const TIP_ROOM_IN_PX = 70;
 
 const boxPath = ({ x, y, width, height }: Rect): string => `M${x} ${y}h${width}v${height}h${-width}z`;
@@ -131,18 +132,29 @@ function DrawnFields({ frame }: { readonly frame: Partial<Frame> }) {
   const lines = wires.filter(({ id }) => marked.includes(id)).map(({ points }) => simplified(points));
   return (
     <g data-drawn-fields>
-      {[...items, ...labels]
-        .filter(({ id }) => marked.includes(id))
-        .map(({ id, rect, paint }) => (
-          <rect
-            key={id}
-            {...inflate(rect, 2)}
-            rx={5}
-            className={css.mark}
-            data-text={paint?.kind === 'text' && !INKS_ON_FILL.has(paint.colour)}
-          />
-        ))}
+      {marksOf([...items, ...labels].filter(({ id }) => marked.includes(id))).map(
+        ({ id, box, isHighlighted }) => (
+          <rect key={id} {...box} rx={5} className={css.mark} data-text={isHighlighted} />
+        ),
+      )}
       <path d={linePath(lines.filter((line) => line.length > 1))} className={css.markedLine} />
+    </g>
+  );
+}
+
+/** etcd's members, while the panel shows how an entry was replicated. */
+function MemberLogs({ frame }: { readonly frame: Partial<Frame> }) {
+  const entry = useStore(heldPictureOf(useSession()), (picture) => picture.entry);
+  const items = useMemo(() => (entry === undefined ? [] : memberLogsIn(frame, entry)), [frame, entry]);
+  if (items.length === 0) return null;
+  return (
+    <g data-member-logs>
+      <g aria-hidden>
+        <FrameView frame={{ items }} />
+      </g>
+      {citedShapesOf({ items }, false).map((shape) => (
+        <ShapeButton key={shape.id} shape={shape} />
+      ))}
     </g>
   );
 }
@@ -169,6 +181,7 @@ export const EvidenceLayer = memo(({ frame, hasTargets = false, isOverlay = fals
       {shapes.map((shape) => (
         <ShapeButton key={shape.id} shape={shape} />
       ))}
+      {panel === 'open' && !isOverlay && <MemberLogs frame={frame} />}
     </g>
   );
 });

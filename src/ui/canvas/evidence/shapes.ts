@@ -1,9 +1,9 @@
 /** Finds what can be clicked for its evidence in a frame. */
 import type { Evidence } from '../../../protocol/evidence.ts';
 import type { Frame, Item, Wire } from '../../diagram/frame.ts';
-import { centreOf, clamp, encloses, type Rect, rectAround } from '../../diagram/geometry.ts';
+import { centreOf, clamp, encloses, inflate, type Rect, rectAround } from '../../diagram/geometry.ts';
 import { routeThrough } from '../../diagram/route.ts';
-import { type Path, segmentsOf, simplified } from '../../diagram/wiring.ts';
+import { countHits, type Path, segmentsOf, simplified } from '../../diagram/wiring.ts';
 import type { ShapeLabel } from '../../session/state.ts';
 
 /** A card, a count, or an arrow with all of its legs and labels. */
@@ -32,7 +32,9 @@ interface Arrow {
 /** A taller item is a card, even if an arrow cites the same. */
 const LABEL_HEIGHT_MAX = 44;
 const HANDLE_SIZE = 24;
-const NAME_WORDS_MAX = 6;
+/** Further from its arrow, an item with the same evidence is a card, such as a controller's verdict. */
+const LABEL_DISTANCE_MAX = 20;
+const NAME_LETTERS_MAX = 28;
 
 const isCited = <T extends Item | Wire>(shape: T): shape is Cited<T> => shape.evidence !== undefined;
 
@@ -57,7 +59,10 @@ export function textsByCard(items: readonly Item[]): ReadonlyMap<string, readonl
 export const textOf = ({ paint }: Item): string => (paint?.kind === 'text' ? paint.text : '');
 
 function labelOf(texts: readonly Item[], isArrow: boolean): ShapeLabel {
-  const words = [...new Set(texts.map(textOf))].slice(0, NAME_WORDS_MAX);
+  const all = [...new Set(texts.map(textOf))];
+  const words = all.filter(
+    (_, i) => i <= Number(isArrow) || all.slice(0, i + 1).join(' ').length <= NAME_LETTERS_MAX,
+  );
   const number = (isArrow && words.find((word) => /^\d{1,2}$/.test(word))) || '';
   return {
     number,
@@ -89,12 +94,16 @@ function distanceOf({ paths }: Arrow, box: Rect): number {
   return Math.min(...distances);
 }
 
+const isNear = ({ paths }: Arrow, box: Rect): boolean =>
+  countHits(paths.flatMap(segmentsOf), [inflate(box, LABEL_DISTANCE_MAX)]) > 0;
+
 function arrowOfLabel(arrows: readonly Arrow[], { evidence, rect, paint }: Cited<Item>): Arrow | undefined {
   if (evidence.kind === 'object' || paint?.kind === 'paper' || rect.height > LABEL_HEIGHT_MAX)
     return undefined;
   const text = JSON.stringify(evidence);
   return arrows
     .filter((arrow) => arrow.evidence.kind === evidence.kind && JSON.stringify(arrow.evidence) === text)
+    .filter((arrow) => isNear(arrow, rect))
     .sort((a, b) => distanceOf(a, rect) - distanceOf(b, rect))[0];
 }
 

@@ -8,9 +8,9 @@ import { bold, inkOf, LARGE, SMALL } from '../../shapes/basics.ts';
 import type { Anchor } from '../../shapes/sketch.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
-import { MARGIN } from '../canvas-size.ts';
+import { type Canvas, MARGIN } from '../canvas-size.ts';
 import { PURPOSES } from './look.ts';
-import { WIDE_MIN } from './plan.ts';
+import { isStackedOn } from './plan.ts';
 
 /** A rectangle on the grid. */
 export type Cell = readonly [x: number, y: number, width: number, height: number];
@@ -28,6 +28,9 @@ const NARROW = {
   max: { width: 480, height: 660 },
   font: { large: 16, title: 15, value: 14, text: 13 },
 };
+
+/** Beside the Evidence panel, the narrow form may be this wide. */
+const NARROW_BESIDE_PANEL = 760;
 
 type Side = 'above' | 'below' | 'left' | 'right' | 'on';
 
@@ -77,12 +80,13 @@ export class Board {
   readonly #labels: Item[] = [];
   readonly #cargo: Item[] = [];
 
-  constructor({ width, height }: Size, t: Translate) {
-    this.isNarrow = width < WIDE_MIN;
+  constructor(canvas: Canvas, t: Translate) {
+    const { width, height } = canvas;
+    this.isNarrow = isStackedOn(canvas);
     const { grid, min, max, font } = this.isNarrow ? NARROW : WIDE;
     const reduction = Math.max(1, min.width / width, min.height / height);
     this.#size = {
-      width: Math.min(max.width, width * reduction),
+      width: Math.min(canvas.panel && this.isNarrow ? NARROW_BESIDE_PANEL : max.width, width * reduction),
       height: Math.min(max.height, height * reduction),
     };
     this.#grid = grid;

@@ -1,9 +1,10 @@
 /** The map of a cluster as a frame. A light changes colours and adds lines, but moves nothing. */
 import { row } from '../../diagram/box.ts';
 import { type Frame, mix } from '../../diagram/frame.ts';
-import { inflate, point, type Rect, type Size } from '../../diagram/geometry.ts';
+import { inflate, point, type Rect } from '../../diagram/geometry.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { bold, icon, QUIET, surface, word } from '../../shapes/basics.ts';
+import type { Canvas } from '../canvas-size.ts';
 import { drawApiserver, drawEtcd } from './control-plane.ts';
 import { drawCorner, needsPanel } from './corner.ts';
 import { PURPOSES, ZONE } from './look.ts';
@@ -11,7 +12,7 @@ import type { MapPose, StationId } from './map-pose.ts';
 import { drawNodes } from './nodes.ts';
 import { drawNumbers } from './numbers.ts';
 import { Painter } from './painter.ts';
-import { type Heading, type Plan, WIDE_MIN } from './plan.ts';
+import { type Heading, isStackedOn, type Plan } from './plan.ts';
 import { cardPlaceOf, hasFreeTail, panelPlaceOf } from './room.ts';
 import { stackedPlanOf } from './stacked-plan.ts';
 import { drawStation, outlineBox, siteOf } from './stations.ts';
@@ -90,8 +91,8 @@ const placeOf = ({ items, pose: { subject } }: Painter): Rect | undefined =>
     ? undefined
     : items.find(({ id, target }) => id === subject || target?.id === subject)?.rect;
 
-export function mapFrameOf(pose: MapPose, canvas: Size, t: Translate): Frame {
-  const plan = (canvas.width < WIDE_MIN ? stackedPlanOf : widePlanOf)(pose, canvas);
+export function mapFrameOf(pose: MapPose, canvas: Canvas, t: Translate): Frame {
+  const plan = (isStackedOn(canvas) ? stackedPlanOf : widePlanOf)(pose, canvas);
   const whole = paint(pose, plan, t);
   const place = placeOf(whole);
   const room = pose.hasCard ? cardPlaceOf(whole, place) : needsPanel(whole) && panelPlaceOf(whole);

@@ -1,10 +1,15 @@
 /** Where everything on the map is. It depends on the canvas and on what is installed, never on the light. */
 import type { Point, Rect, Size } from '../../diagram/geometry.ts';
+import type { Canvas } from '../canvas-size.ts';
 import type { LineId } from './lines.ts';
 import type { MapPose, Purpose, StationId } from './map-pose.ts';
 
 /** A narrower canvas has the stacked plan. */
-export const WIDE_MIN = 700;
+const WIDE_MIN = 700;
+/** In a narrower one, the wide plan is reduced, which the Evidence panel must not cause. */
+const UNREDUCED_MIN = 1240;
+
+export const isStackedOn = ({ width, panel }: Canvas): boolean => width < (panel ? UNREDUCED_MIN : WIDE_MIN);
 
 /** The text `map.<text>` beside a point. */
 export interface Word {

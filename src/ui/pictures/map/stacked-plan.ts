@@ -1,5 +1,6 @@
 /** The map on a phone: the same order, from top to bottom. */
 import { clamp, point, rect, type Size } from '../../diagram/geometry.ts';
+import type { Canvas } from '../canvas-size.ts';
 import type { MapPose } from './map-pose.ts';
 import { hasTopRow, pathOf, type Plan } from './plan.ts';
 
@@ -9,9 +10,10 @@ const TOP_ROWS_HEIGHT = 76;
 const NODE_PITCH = 34;
 const TRUNK = 9;
 
-export function stackedPlanOf(pose: MapPose, canvas: Size): Plan {
-  const scaleX = clamp(canvas.width / GRID.width, 1, 1.5);
-  const scaleY = clamp(canvas.height / GRID.height, 1, 1.25);
+export function stackedPlanOf(pose: MapPose, canvas: Canvas): Plan {
+  // Beside the Evidence panel, the canvas is wider and lower than a phone's.
+  const scaleX = clamp(canvas.width / GRID.width, 1, canvas.panel ? 2 : 1.5);
+  const scaleY = clamp(canvas.height / GRID.height, canvas.panel ? 0.92 : 1, 1.25);
   const at = (x: number, y: number) => point(x * scaleX, y * scaleY);
   const box = (x: number, y: number, width: number, height: number) =>
     rect(x * scaleX, y * scaleY, width * scaleX, height * scaleY);

@@ -43,6 +43,8 @@ function idleWires(ports: Ports): readonly Wire[] {
   const exit = point(rightOf(apiserver), busY);
   const [hub, end] = closeUp ? [ports.laneOf(), ports.laneOf()] : [ports.onBus(0), exit];
   const entry = ports.entry('client');
+  // Beside the Evidence panel, there is no terminal at the left edge.
+  const start = style.panel && !ports.find('client') ? point(apiserver.x, busY) : entry[0];
   const below = (id: string, x: number): Path => {
     const path = ports.down(id, x).map((one, i) => (i === 0 ? point(one.x, bottomOf(apiserver)) : one));
     // With another number of points, it is redrawn when a close-up opens, and does not glide away from its port.
@@ -53,7 +55,7 @@ function idleWires(ports: Ports): readonly Wire[] {
     nodes.toReversed().map(({ name }) => [JSON.stringify(ports.toNode(name, exit)), name]),
   );
   const paths: readonly (readonly [string, Path])[] = [
-    ['bus', isFolded ? [] : [...(closeUp ? entry : [entry[0]]), end]],
+    ['bus', isFolded ? [] : [...(closeUp ? entry : [start]), end]],
     ['etcd', [ports.etcdAbove(hub), point(hub.x, apiserver.y)]],
     ['controllers', below('controllers', 0)],
     ['scheduler', below('scheduler', end.x)],

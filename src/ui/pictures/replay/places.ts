@@ -15,6 +15,7 @@ import { ghostBox } from '../../shapes/nodes/track.ts';
 import { trackInsetOf } from '../../shapes/nodes/tracked-node.ts';
 import type { Pose } from '../../shapes/poses/step-pose.ts';
 import { type Canvas, MARGIN, ROOMY_FROM_WIDTH } from '../canvas-size.ts';
+import { canBeLow, lowPoseOf, narrowNodes } from './low-places.ts';
 import { nodesColumn, nodesWidthOf } from './nodes.ts';
 import { openedOf } from './opened.ts';
 import { plansFor, showsAsMuch } from './story-plan.ts';
@@ -22,6 +23,8 @@ import { cuesOf } from '../../shapes/timing.ts';
 
 /** In a narrower area, the nodes go below the control plane. */
 const BESIDE_FROM_WIDTH = 640;
+/** Above the Evidence panel, a narrow area below this height has the nodes beside the control plane again. */
+const LOW_BELOW_HEIGHT = 300;
 /** The page's buttons lie above the folded control plane. */
 const CORNER_HEIGHT_MIN = 44;
 const FOLDED_PLANE_WIDTH = 250;
@@ -131,6 +134,13 @@ function* stacked(style: StepStyle, room: Size): Generator<Sections> {
   }
 }
 
+function* low(style: StepStyle, room: Size): Generator<Sections> {
+  const nodes = narrowNodes(style, room.height);
+  const between = nodes.width > 0 ? 26 : 0;
+  for (const plane of controlPlanes({ ...style, width: room.width - between - nodes.width }))
+    yield { plane, nodes, isBelow: false, gutters: [0, between, 0] };
+}
+
 /** An opened component folds the control plane. Without room, only the page's controls keep their place. */
 function aroundOpened(style: CloseUpStyle, room: Size, corner: Size): Sections | undefined {
   const { closeUp, isRoomy } = style;
@@ -165,6 +175,13 @@ const CLOSE_UP_FITS = [
   [SMALL, 2],
 ] as const;
 
+const LOW_FIT: Fit = { scale: SMALL, fold: 0, isRoomy: false, isStacked: false };
+
+const isLowOn = ({ width, height, panel }: Canvas): boolean =>
+  panel !== undefined && width < BESIDE_FROM_WIDTH && height < LOW_BELOW_HEIGHT;
+
+const sectionsFor = ({ isLow, isStacked }: StepStyle) => (isLow ? low : isStacked ? stacked : beside);
+
 /** The fits to try, best first. */
 function fitsOf({ closeUp }: Pose, { width, height, prefersLargeText = false }: Canvas): readonly Fit[] {
   const isRoomy = width >= ROOMY_FROM_WIDTH;
@@ -192,11 +209,13 @@ const planeWidthOf = ({ isStacked, isRoomy, scale }: StepStyle, { width }: Size)
   isStacked ? width : width - scale.subject * 5 - (isRoomy ? 336 : 158);
 
 /** If nothing fits, the result is larger than the area, and the canvas zooms out. */
-export function placesOf(pose: Pose, area: Canvas): Places {
-  const { width, height, corner = { width: 0, height: 0 } } = area;
+export function placesOf(whole: Pose, area: Canvas): Places {
+  const { width, height, corner = { width: 0, height: 0 }, panel } = area;
+  const isLow = isLowOn(area) && canBeLow(whole);
+  const pose = isLow ? lowPoseOf(whole) : whole;
   const excessOf = ({ root }: Places) => Math.max(root.width / width, root.height / height);
   const tried: Places[] = [];
-  for (const fit of fitsOf(pose, area)) {
+  for (const fit of isLow ? [LOW_FIT] : fitsOf(pose, area)) {
     const margin: Places['margin'] = pose.closeUp && fit.isRoomy ? [10, 16] : [MARGIN, MARGIN];
     const room = { width: width - 2 * margin[1], height: height - 2 * margin[0] };
     const style: StepStyle = {
@@ -205,10 +224,12 @@ export function placesOf(pose: Pose, area: Canvas): Places {
       closeUp: closeUpFor(pose, fit),
       cues: cuesOf(pose),
       width: room.width,
+      panel,
+      isLow,
     };
     const firstFittingOf = (own: StepStyle): Places | undefined => {
       const opened = isCloseUp(own) && aroundOpened(own, room, corner);
-      for (const sections of opened ? [opened] : (fit.isStacked ? stacked : beside)(own, room, corner)) {
+      for (const sections of opened ? [opened] : sectionsFor(own)(own, room, corner)) {
         const places = {
           ...sections,
           style: own,
@@ -222,11 +243,14 @@ export function placesOf(pose: Pose, area: Canvas): Places {
     };
     const alone = firstFittingOf(style);
     if (alone === undefined) continue;
+    // The next step closes the panel, so no place has to stay where it is.
+    if (panel) return alone;
     for (const plan of plansFor({ ...style, width: planeWidthOf(style, room) }, room)) {
       const planned = firstFittingOf({ ...style, plan });
       if (planned && showsAsMuch(planned.root, alone.root, style)) return planned;
     }
     return alone;
   }
+  if (panel?.etcdFooter) return placesOf(whole, { ...area, panel: { etcdFooter: 0 } });
   return cheapest(tried, excessOf);
 }

@@ -83,7 +83,7 @@ export class Ports {
 
   /** From a point on or beside the bus to a node's kubelet. All cells share one wire. */
   toNode(name: string, from: Point): Path {
-    const { closeUp, isStacked } = this.style;
+    const { closeUp, isStacked, isLow } = this.style;
     const item = this.items.get(nodeId(name));
     const node = item?.parent === 'cells' ? this.rectOf('cells') : (item?.rect ?? this.rectOf('nodes'));
     const port = this.find(partId(`kubelet/${name}`)) ?? this.find(agentId(name)) ?? node;
@@ -96,7 +96,9 @@ export class Ports {
     ];
     if (!closeUp) {
       const top = point(centreOf(node).x, this.rectOf('nodes').y);
-      return isStacked ? via(edge + 7, point(top.x, top.y - 16), top) : via(edge + 14, point(port.x, y));
+      return isStacked
+        ? via(edge + 7, point(top.x, top.y - 16), top)
+        : via(edge + (isLow ? 9 : 14), point(port.x, y));
     }
     // Two paths that start on opposite sides of the bus do not cross.
     const offset = from.y - this.busY;

@@ -202,13 +202,15 @@ function leavesRoom(apiserver: Rect, hubs: readonly number[], width: number): bo
 
 /** A route for each of the pose's trails. They keep clear of the `links` between records. */
 export function routesOf(ports: Ports, links: readonly Wire[]): readonly Route[] {
-  const { pose, closeUp, scale } = ports.style;
+  const { pose, closeUp, scale, isLow } = ports.style;
   const { trails } = pose;
   if (closeUp) return trails.map((trail, i) => laneRoute(ports, trail, i));
   const obstacles = [...ports.items.values()]
     .filter(
       ({ id, parent, paint }) =>
-        isTopLevel(parent) && (id.startsWith(recordId('')) || paint?.kind === 'text'),
+        (isTopLevel(parent) && (id.startsWith(recordId('')) || paint?.kind === 'text')) ||
+        // In a low picture, the title is beside the records.
+        (isLow && parent === 'etcd-title'),
     )
     .map(({ rect }) => inflate(rect, -1));
   const margins = obstacles.map((one) => ({ ...one, x: one.x - 8, width: one.width + 16 }));

@@ -236,7 +236,7 @@ export function apiserverBox(style: StepStyle): Box {
       grow: 1,
       gap: 0,
       padding: [4, 8],
-      width: apiserverTitle(apiserver, scale).width + 70,
+      width: apiserverTitle(apiserver, scale).width + (style.isLow ? 44 : 70),
     },
     row({ height: scale.label * 1.25 + 2 }),
     row({}, row({ id: 'gates', gap: 3, height: 16 }, ...gates)),

@@ -31,7 +31,7 @@ import {
 } from '../component.ts';
 import { slotWidthOf, TERMINAL_SLOT, terminalBox } from './client-terminal.ts';
 import { commandBox, loopsBox } from './control-plane-cards.ts';
-import { etcdBoxes } from './etcd.ts';
+import { etcdBoxes, withFooter } from './etcd.ts';
 import { enlarged, recordBox } from '../records/record.ts';
 import { decidingTarget, feedbackBox, resultBox, VIEW_SURFACE } from '../scheduling/scheduler-view.ts';
 import { WELL_SURFACE } from '../nodes/track.ts';
@@ -46,8 +46,8 @@ function compactCard(id: Exclude<Place, 'nodes'>, style: StepStyle, isIcon = fal
   if (id === 'controllers' || inside) return card(id, style, { ...own, grow: 1, justify: 'centre' });
   const isActive = view.emphasis === 'subject';
   const colour = isActive ? INK : QUIET;
-  return centred(
-    own,
+  return (style.isLow ? row : centred)(
+    style.isLow ? { ...own, gap: 5 } : own,
     icon(id, scale.subject, colour),
     bold(elide(name, 26), isActive && name.length < 16 ? scale.subject : scale.label, colour),
     faultBox(fault, scale.label),
@@ -121,15 +121,16 @@ const smallClient = (style: StepStyle, isIcon: boolean): Box =>
 
 /** kube-apiserver between the labels of its trails. In a full row, their margins pay for the client's icon. */
 function middleRow(style: StepStyle): Box {
-  const { pose, isRoomy, isStacked } = style;
+  const { pose, isRoomy, isStacked, isLow, panel } = style;
   const has = (wanted: Place) => pose.trails.some(({ place }) => place === wanted);
-  const hasClient = !isRoomy && has('client');
+  // The Evidence panel takes the place of the terminal, which is the client in a narrow picture.
+  const hasClient = !isRoomy && (has('client') || (panel !== undefined && !isStacked && !isLow));
   const isFull = hasClient && isStacked && (pose.passage !== undefined || has('nodes'));
   const inset = (place: Place) => row({ width: insetFor(place, style) - (isFull ? 9 : 0) });
   return row(
     { grow: pose.passage ? 1 : 0, align: 'stretch' },
     hasClient && smallClient(style, isFull),
-    inset('client'),
+    (hasClient || !isLow) && inset('client'),
     apiserverBox(style),
     inset('nodes'),
   );
@@ -218,10 +219,12 @@ function gapsOf({
   scale,
   fold,
   isRoomy,
+  isLow,
   plan,
 }: StepStyle): readonly [number, number] {
   const isBelow = ({ place }: Trail) => place === 'scheduler' || place === 'controllers';
   const below = trails.some(isBelow) ? scale.subject * 1.4 + 22 : scale.label;
+  if (isLow) return [12, trails.some(isBelow) ? 38 : 12];
   if (!closeUp) return [scale.label + 2, Math.max(below, plan?.gapBelow ?? 0)];
   const gapOf = (hasLabel: boolean) =>
     hasLabel || (fold === 0 && isRoomy) ? scale.label + (fold === 2 ? 16 : 28) : 22 - fold * 7;
@@ -276,7 +279,7 @@ export function* controlPlanes(outer: StepStyle): Generator<Box> {
       column(tray, ...rows),
     );
   for (const own of etcdBoxes({ ...style, reasonWidth: reasonWidthOf({ ...outer, plan: undefined }) })) {
-    const etcd = plan ? { ...own, grow: 1 } : own;
+    const etcd = withFooter(plan ? { ...own, grow: 1 } : own, outer.panel?.etcdFooter ?? 0);
     yield beside
       ? column({ grow: 1, gap: above + (plan ? 0 : 6) }, etcd, beside)
       : column(tray, etcd, row({ height: above, padding: [0, 4] }, name), ...rows);

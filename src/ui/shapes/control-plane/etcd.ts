@@ -303,7 +303,8 @@ function* treeCards(style: StepStyle): Generator<Box> {
   for (const fold of folds.filter((one) => suits(one, pose))) {
     // A record that opens is enlarged anyway.
     const isOpen = fold.opens && flatten(whole).length === 1;
-    const zooms = scale === LARGE && !isOpen && !isGrowing(style, fold) ? ZOOMS : [1];
+    const mayZoom = style.panel ? scale !== SMALL : scale === LARGE;
+    const zooms = mayZoom && !isOpen && !isGrowing(style, fold) ? ZOOMS : [1];
     for (const zoom of isSteady ? [] : zooms)
       yield treeCard(style, fold, recordTree(whole, fold, roomy(scale, zoom), cues.records));
     // One long name stays whole if its dependents can spare the room.
@@ -312,6 +313,33 @@ function* treeCards(style: StepStyle): Generator<Box> {
     for (const size of isSteady && scale === LARGE ? [scale, MEDIUM] : [scale])
       yield treeCard(style, fold, recordTree(short, fold, size, cues.records));
   }
+}
+
+/** In a low picture, the title is beside the records if they leave the width. */
+function* lowCards(style: StepStyle): Generator<Box> {
+  const { pose, scale, cues } = style;
+  const view = { ...cardOf('etcd', pose), emphasis: 'subject' } as const;
+  const title = titleTarget('etcd', view, cardHeader(view, scale, Number.POSITIVE_INFINITY));
+  const own = { ...panelOptions('etcd', view, style), grow: 4, gap: 2 };
+  for (const fold of [...INDENTED.slice(0, 1), ...SUBJECTS.slice(1), ...SUBJECTS.slice(0, 1)])
+    for (const size of [{ ...roomy(scale, 1.15), lettersMax: scale.lettersMax }, scale]) {
+      // A trail forks to its records on their right.
+      const tree = row(
+        { grow: 1, justify: 'centre' },
+        recordTree(pose.records, fold, size, cues.records),
+        row({ width: 20 }),
+      );
+      yield row({ ...own, align: 'stretch' }, column({}, title), tree);
+      yield column(own, row({}, title), tree);
+    }
+}
+
+/** etcd's card with free room at its bottom. */
+export function withFooter(card: Box, height: number): Box {
+  if (height === 0) return card;
+  const { isRow, children, gap = 0, align = isRow ? 'centre' : 'stretch' } = card;
+  const content = (isRow ? row : column)({ grow: 1, gap, align }, ...children);
+  return column({ ...card, gap: 0, align: 'stretch' }, content, row({ height }));
 }
 
 /** A few dependents, and the contents of namespaces, stand in one column, so that a trail can fork to all. */
@@ -340,5 +368,6 @@ export function etcdBoxes(style: StepStyle): Iterable<Box> {
   const { records, boundary, controllers } = style.pose;
   if (isCloseUp(style)) return [recordCard(style)];
   const isBoard = needsBoard(records, boundary !== undefined) && controllers.inside?.kind !== 'limits';
-  return isBoard ? boardCards(style) : treeCards(style);
+  if (isBoard) return boardCards(style);
+  return style.isLow ? lowCards(style) : treeCards(style);
 }

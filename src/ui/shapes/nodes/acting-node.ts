@@ -1,4 +1,5 @@
 /** A node whose kubelet acts on some of its Pods. */
+import { isInferred } from '../../../protocol/evidence.ts';
 import { type Box, column, firstFitting, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { bold, icon, SMALL, TONES } from '../basics.ts';
 import { openPodBox, podBox } from '../pods/pod.ts';
@@ -55,8 +56,13 @@ export function actingNodeBox(node: NodeView, isFull: boolean, style: NodeStyle)
         ),
     ),
     column(
-      { id: podsId(name), grow: 1, padding: [4, 0], gap: 4 },
-      ...rows.children.map((one) => ({ ...one, grow: 1 })),
+      { grow: 1 },
+      // A hollow arrow needs a shaft, so it gets some of the spare height.
+      isInferred(action?.evidence) && row({ grow: 0.22 }),
+      column(
+        { id: podsId(name), grow: 1, padding: [4, 0], gap: 4 },
+        ...rows.children.map((one) => ({ ...one, grow: 1 })),
+      ),
     ),
   );
 }

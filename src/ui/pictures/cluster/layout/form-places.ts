@@ -51,8 +51,10 @@ function fits(sketch: Sketch): boolean {
 }
 
 /** A picture that is too wide at every scale is stacked as on a phone, unless the canvas is wide. */
-function fittedSketch(draw: Drawing, area: Rect, canvasWidth: number, isWhole = false): Sketch {
+function fittedSketch(draw: Drawing, area: Rect, canvas: Canvas, isWhole = false): Sketch {
+  const { width: canvasWidth, panel } = canvas;
   let smallest: Sketch | undefined;
+  let last: Sketch | undefined;
   for (const isNarrow of canvasWidth < NARROW_BELOW
     ? [true]
     : canvasWidth < WIDE_FROM
@@ -60,20 +62,24 @@ function fittedSketch(draw: Drawing, area: Rect, canvasWidth: number, isWhole = 
       : [false])
     for (const scale of SCALES.slice(Number(isWhole))) {
       const sketch = new Sketch(area, scale, isNarrow);
+      sketch.mayStack = panel !== undefined && !isNarrow && canvasWidth < WIDE_FROM;
       draw(sketch);
       if (fits(sketch)) return sketch;
-      if (scale === SCALES.at(-1)) smallest ??= sketch;
+      if (scale === SCALES.at(-1) && sketch.items.length > 1) smallest ??= sketch;
+      last = sketch;
     }
-  return smallest as Sketch;
+  // A drawing that declines a form has drawn only its overflow.
+  return (smallest ?? last) as Sketch;
 }
 
 /** A drawing that has the canvas to itself. */
-export function drawingFrameOf(draw: Drawing, { width, height, corner }: Canvas, isWhole = false): Frame {
+export function drawingFrameOf(draw: Drawing, canvas: Canvas, isWhole = false): Frame {
+  const { width, height, corner } = canvas;
   const top = MARGIN + (corner?.height ?? 0);
   const sketch = fittedSketch(
     draw,
     rect(MARGIN, top, width - 2 * MARGIN, height - top - MARGIN),
-    width,
+    canvas,
     isWhole,
   );
   const { items, wires, labels, cargo } = sketch;
@@ -124,7 +130,7 @@ export function placeForm(pose: ClusterPose, form: FormView, canvas: Canvas): Pl
     hasLocator || (form.isMap && width >= WIDE_FROM && corner.width < width * MAP_CORNER_SHARE);
   const top = MARGIN + (isBesideCorner ? 0 : corner.height);
   const area = rect(left, top, width - left - MARGIN, height - top - MARGIN);
-  const sketch = fittedSketch(form.draw, area, width, form.location === undefined);
+  const sketch = fittedSketch(form.draw, area, canvas, form.location === undefined);
   const placed = placedOf(pose, form, canvas, sketch);
   if (!sketch.isPlayed || !form.isOfStep) return placed;
   const playedTo = (progress: number): Frame => {
