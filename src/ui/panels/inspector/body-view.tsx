@@ -16,7 +16,7 @@ export function stageName(stage: string, t: Translate): string {
 }
 
 /** What was sent and, for a write, how the stored object differs from it, with the stage that wrote each line. */
-export function BodyView({ detail: { sent, diff } }: { readonly detail: EventDetail }) {
+export function BodyView({ sent, diff }: Pick<EventDetail, 'sent' | 'diff'>) {
   const t = useText();
   const [view, setView] = useState<'sent' | 'diff'>('sent');
   const changed = diff.filter((line) => line.sign !== ' ').length;

@@ -3,18 +3,24 @@ import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { stored } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
+import { leastHeightOf } from '../../canvas/evidence/least-height.ts';
+import { MEMBERS_HEIGHT, memberLogsIn } from '../../canvas/evidence/member-logs.ts';
 import { citedShapesOf } from '../../canvas/evidence/shapes.ts';
+import { frameProblems, textsOf } from '../../diagram/testing/frame-problems.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { openStoryHarness } from '../../narration/story/testing/story-harness.ts';
-import { replayFrameOf } from '../../pictures/replay/layout.ts';
+import { layout } from '../../pictures/replay/layout.ts';
 import { actionStory } from '../../replay/action-story.ts';
 import { perform } from '../../scene/testing/cases.ts';
 import { isStageStep } from '../../story/stage-step.ts';
 import { replicationAround } from './observed/replication.ts';
 import { requestCourseOf } from './observed/request-course.ts';
+import { replicatedEntryOf } from './observed/use-members-in-picture.ts';
 import { whyOf } from './observed/why.ts';
 import { changesBetween } from './versions/changes.ts';
+import { hiddenText, secrecyOf } from './secrets/hidden-values.ts';
 import { drawnFieldsOf } from './stored/drawn-fields.ts';
+import { declaredFields, fieldsNamed, fieldsShownAs, referencesTo } from './stored/field-lookup.ts';
 import { foldedYaml } from './stored/folded-yaml.ts';
 import { shownVersionOf } from './stored/shown-version.ts';
 import { lastWriteOf, requestOfWrite, versionsAround, versionsOf } from './versions/writes.ts';
@@ -28,12 +34,11 @@ const bind = binds[0]!;
 const course = requestCourseOf(trace, bind);
 const { before, after } = versionsAround(trace, course.write!);
 const pod = after!;
-const frame = actionStory(trace, action, translatorFor('en'))
+const pose = actionStory(trace, action, translatorFor('en'))
   .filter(isStageStep)
-  .map((step) => replayFrameOf(step.pose(), { width: 800, height: 590 }))
-  .find(({ wires }) =>
-    wires.some(({ evidence }) => evidence?.kind === 'observed' && evidence.events[0] === bind.id),
-  )!;
+  .map((step) => step.pose())
+  .find(({ trails }) => trails.some(({ hops }) => hops[0] === bind.id))!;
+const frame = layout(pose, { width: 800, height: 590 });
 
 function requestOf(line: string, verb: string): HopEvent {
   const { atUs } = perform(harness, line);
@@ -115,12 +120,12 @@ describe('an object', () => {
     expect(drawn.toSorted()).toEqual([
       'metadata.name',
       `metadata.ownerReferences[${pod.metadata.ownerReferences?.[0]?.name}].name`,
-      'spec.containers[nginx].image',
+      'spec.containers[nginx].name',
       'spec.nodeName',
     ]);
     const lines = foldedYaml(pod, before, drawn);
     expect(lines.map(({ path }) => path)).toEqual(expect.arrayContaining([...drawn, 'status.phase']));
-    expect(lines).toContainEqual(expect.objectContaining({ lead: '  - image:', value: 'nginx' }));
+    expect(lines).toContainEqual(expect.objectContaining({ lead: '  - name:', value: 'nginx' }));
   });
 
   test('knows the last write of each field', () => {
@@ -128,6 +133,38 @@ describe('an object', () => {
     expect(writerOf('metadata.name').manager).toBe('kube-controller-manager');
     expect(writerOf('status.phase').manager).toBe('kubelet');
     expect(requestOfWrite(trace, writerOf('spec.nodeName'))).toBe(bind);
+  });
+
+  test('has no writer for a field that is older than its first known version', () => {
+    expect(lastWriteOf(trace, versions.slice(-1), 'metadata.name')).toBeUndefined();
+  });
+
+  test('tells equal values apart', () => {
+    const web = {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name: 'web-1', labels: { app: 'web' }, ownerReferences: [{ kind: 'Job', name: 'web' }] },
+      spec: { containers: [{ name: 'web', image: 'web' }], nodeName: 'web', replicas: 2 },
+      status: { replicas: 3 },
+    } as unknown as KubeObject;
+    const found = [
+      declaredFields(web, 'spec.containers[0].image', 'web'),
+      declaredFields(web, 'nodeName', 'web'),
+      fieldsNamed(web, 'app', 'web'),
+      referencesTo(web, stored('jobs.batch/default/web', web)),
+      referencesTo(web, stored('nodes/web', web)),
+      fieldsNamed(web, 'replicas', '3'),
+      fieldsShownAs(web, 'web'),
+    ];
+    expect(found.map((fields) => fields.map(({ path }) => path).join())).toEqual([
+      'spec.containers[web].image',
+      'spec.nodeName',
+      'metadata.labels.app',
+      'metadata.ownerReferences[web].name',
+      'spec.nodeName',
+      '',
+      '',
+    ]);
   });
 
   test('hides the values of a Secret', () => {
@@ -138,6 +175,35 @@ describe('an object', () => {
     ];
     expect(JSON.stringify(shown)).toContain('data.key');
     expect(JSON.stringify(shown)).not.toContain('c2VjcmV0');
+  });
+});
+
+test('a container’s environment hides what it has from a Secret', () => {
+  perform(harness, 'kubectl create secret generic db --from-literal=PASSWORD=hunter2');
+  const { atUs } = perform(harness, 'kubectl set env deploy/web --from=secret/db');
+  const create = trace.hops.find((hop) => hop.atUs > atUs && hop.verb === 'CreateContainer')!;
+  expect(hiddenText('name: PASSWORD\nvalue: hunter2\n"PASSWORD=hunter2",', secrecyOf(trace, create))).toBe(
+    'name: PASSWORD\nvalue: •••••\n"PASSWORD=•••••",',
+  );
+});
+
+describe('the picture', () => {
+  test('is whole in a low strip above a phone’s sheet', () => {
+    const area = { width: 390, height: 200, panel: { etcdFooter: 0 } };
+    const low = layout(pose, area);
+    expect(leastHeightOf((canvas) => layout(pose, canvas), area, undefined)).toBe(area.height);
+    expect(frameProblems(low, area)).toEqual([]);
+    expect(textsOf(low)).toEqual(expect.arrayContaining(['bind ×2', 'watch', 'kube-scheduler', 'node-2']));
+  });
+
+  test('has room for etcd’s members, of which a majority has the entry', () => {
+    const area = { width: 756, height: 510, panel: { etcdFooter: MEMBERS_HEIGHT } };
+    const beside = layout(pose, area);
+    const entry = replicatedEntryOf(trace, course.replication!, (part) => part);
+    const members = memberLogsIn(beside, entry);
+    expect(entry.members.filter((member) => member.entry === 'counted')).toHaveLength(2);
+    expect(members.filter(({ evidence }) => evidence)).toHaveLength(3);
+    expect(frameProblems({ ...beside, items: [...beside.items, ...members] }, area)).toEqual([]);
   });
 });
 

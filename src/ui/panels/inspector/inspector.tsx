@@ -64,7 +64,8 @@ function viewsOf(
 ): readonly InspectorTab[] {
   if (subject.kind === 'message' || subject.kind === 'event') return ['evidence', 'raw', 'trace'];
   if (subject.kind === 'part' || subject.kind === 'edge') return ['details'];
-  if (subject.kind !== 'object') return ['evidence'];
+  // An object that never existed has no details and no messages.
+  if (subject.kind !== 'object' || trace.objectHistory(subject.key).length === 0) return ['evidence'];
   const views = ['evidence', 'yaml', 'events', 'details', 'trace'] as const;
   return views.filter((view) => !(view === 'details' && isReadOnly) && !(view === 'trace' && trace.imported));
 }

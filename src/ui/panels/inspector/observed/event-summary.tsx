@@ -2,7 +2,6 @@
 import { observed } from '../../../../protocol/evidence.ts';
 import type { HopEvent, TraceEvent } from '../../../../protocol/trace.ts';
 import { isOnNetwork } from '../../../inside/node-kernel/connections.ts';
-import { useEventDetail } from '../../../inside/stages/use-event-detail.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { formatClock, formatDuration } from '../../../kit/template.ts';
 import { describeEvent } from '../../../narration/event-text.ts';
@@ -20,7 +19,7 @@ import { ChangedFact, StatusFact, WhyFact } from './fact-rows.tsx';
 import { componentNames } from './names.ts';
 import { ObservedTitle } from './observed-head.tsx';
 import { RaftDiagram } from './raft-diagram.tsx';
-import { useDetailRows } from './raw-view.tsx';
+import { useDetailRows, useEventBody } from './raw-view.tsx';
 import { replicationAround } from './replication.ts';
 import { useReading } from './use-reading.ts';
 import { isWatchEvent, mainEffectsOf, writeBehind } from './why.ts';
@@ -91,14 +90,15 @@ function Effects({ event }: { readonly event: TraceEvent }) {
 
 function Content({ event }: { readonly event: TraceEvent }) {
   const t = useText();
-  const text = useEventDetail(event.id)?.sent ?? '';
+  const { text, toggle } = useEventBody(event);
   const rows = useDetailRows(event).filter(({ name }) => name !== 'subject');
   if (text === '' && rows.length === 0) return null;
   return (
     <section>
       <h3 className={css.heading}>{t('evidence.content')}</h3>
-      <div className={css.raw} data-short>
+      <div className={css.raw}>
         <PropertyList rows={rows} />
+        {toggle}
         {text !== '' && <PlainBody text={text} />}
       </div>
     </section>

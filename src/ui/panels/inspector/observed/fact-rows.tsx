@@ -3,6 +3,7 @@ import { observed, deleted, stored } from '../../../../protocol/evidence.ts';
 import type { HopEvent, ObjectEvent, TraceEvent } from '../../../../protocol/trace.ts';
 import { type TranslatableText, type Translate, useText } from '../../../kit/i18n.ts';
 import { type GlyphStatus, StatusGlyph } from '../../../kit/status-glyph.tsx';
+import { useIsPhone } from '../../../kit/use-is-phone.ts';
 import { verbWithReason } from '../../../narration/event-text.ts';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
 import { usePartNames } from '../../../session/use-part-names.ts';
@@ -24,7 +25,10 @@ export function WhyFact({ event }: { readonly event: TraceEvent }) {
   const { trace } = useSession();
   const names = componentNames(usePartNames());
   const cause = useReading(event, whyOf);
+  const isPhone = useIsPhone();
   if (event.cause === 0) return null;
+  const say = (text: TranslatableText) =>
+    t.say(isPhone && t.has(`${text.code}.short`) ? { ...text, code: `${text.code}.short` } : text);
   const reason = event.kind === 'hop' && event.reason?.rule === 'pods' ? event.reason : undefined;
   return (
     <Fact name={t('evidence.why')}>
@@ -32,7 +36,7 @@ export function WhyFact({ event }: { readonly event: TraceEvent }) {
         t('evidence.why.gone')
       ) : (
         <EvidenceLink to={observed(cause)}>
-          {t.say(describeWhy(trace, event, cause, { ...names, has: t.has }))}
+          {say(describeWhy(trace, event, cause, { ...names, has: t.has }))}
         </EvidenceLink>
       )}
       {reason && <small>{t('evidence.why.pods', { wanted: reason.wanted, saw: reason.saw })}</small>}

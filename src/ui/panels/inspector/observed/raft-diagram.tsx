@@ -7,9 +7,10 @@ import { formatDuration } from '../../../kit/template.ts';
 import { useIsPhone } from '../../../kit/use-is-phone.ts';
 import { usePartNames } from '../../../session/use-part-names.ts';
 import { useOpenEvidence } from '../panel-context.ts';
-import type { MemberWrite, Replication } from './replication.ts';
+import { isInMajority, type MemberWrite, type Replication } from './replication.ts';
 import { widthInEm } from './text-width.ts';
 import css from './time.module.css';
+import { useMembersInPicture } from './use-members-in-picture.ts';
 
 /** In em. */
 const TOP = 3;
@@ -28,9 +29,6 @@ function lanesOf({ members, leader }: Replication): readonly MemberWrite[] {
   const own = members.filter(({ member }) => member === leader);
   return followers.toSpliced(Math.floor(followers.length / 2), 0, ...own);
 }
-
-const isInMajority = ({ knownAtUs }: MemberWrite, { committedAtUs }: Replication): boolean =>
-  knownAtUs !== undefined && knownAtUs <= (committedAtUs ?? Number.POSITIVE_INFINITY);
 
 function conclusionOf(replication: Replication, nameOf: (part: string) => string, t: Translate): string {
   const { index, members, quorum, committedAtUs } = replication;
@@ -148,6 +146,7 @@ export function RaftDiagram({ replication, originUs }: RaftDiagramProps) {
   const t = useText();
   const { nameOf } = usePartNames();
   const head = useId();
+  useMembersInPicture(replication);
   const trackInEm = TRACK[useIsPhone() ? 'phone' : 'wide'];
   const { leader, startUs, committedAtUs, index } = replication;
   const lanes = lanesOf(replication);

@@ -8,6 +8,8 @@ import { verbWithReason } from '../../../narration/event-text.ts';
 import { useSession } from '../../../session/hooks.ts';
 import { BodyView } from '../body-view.tsx';
 import css from '../panel.module.css';
+import { secrecyOf } from '../secrets/hidden-values.ts';
+import { useHiddenValues } from '../secrets/use-hidden-values.tsx';
 import { PropertyList, type PropertyRow } from '../section.tsx';
 
 /** The first line and the caption have these. */
@@ -19,6 +21,13 @@ export function useDetailRows(event: TraceEvent): readonly PropertyRow[] {
   if (event.kind !== 'hop') return rows.filter(({ name }) => name !== 'part');
   if (isResponse(event)) return [];
   return rows.filter(({ name }) => !SHOWN_ABOVE.has(name));
+}
+
+/** What an event carries, without the values of Secrets. */
+export function useEventBody(event: TraceEvent) {
+  const { trace } = useSession();
+  const { sent = '', diff = [] } = useEventDetail(event.id) ?? {};
+  return useHiddenValues({ text: sent, diff }, secrecyOf(trace, event));
 }
 
 const isResponse = ({ wire, role }: HopEvent): boolean => wire === 'http' && role === 'answer';
@@ -39,24 +48,29 @@ function StartLine({ hop }: { readonly hop: HopEvent }) {
   );
 }
 
-function RawEvent({ event }: { readonly event: TraceEvent }) {
+/** A reply follows its request, which has named both ends. */
+function RawEvent({ event, isReply }: { readonly event: TraceEvent; readonly isReply: boolean }) {
   const t = useText();
   const detail = useEventDetail(event.id);
   const rows = useDetailRows(event);
   const hop = event.kind === 'hop' ? event : undefined;
   const title = hop ? t(`evidence.raw.${hop.role}`) : t.say({ code: `inspector.title.${event.kind}` });
   const where = event.kind === 'hop' ? `${event.from} → ${event.to}` : event.part;
+  const { text, diff, toggle } = useEventBody(event);
   const first = hop && startLineOf(hop).join(' ');
   return (
     <section>
       <div className={css.caption}>
-        <h3>{[title, t('evidence.raw.id', { id: event.id }), where].filter(Boolean).join(' · ')}</h3>
+        <h3>
+          {[title, t('evidence.raw.id', { id: event.id }), !isReply && where].filter(Boolean).join(' · ')}
+        </h3>
         <CopyButton text={[first, detail?.sent].filter(Boolean).join('\n\n')} label={t('evidence.copy')} />
       </div>
       <div className={css.raw}>
         {hop && <StartLine hop={hop} />}
         <PropertyList rows={rows} />
-        {detail ? <BodyView key={event.id} detail={detail} /> : <p>{t('inspector.asking')}</p>}
+        {toggle}
+        {detail ? <BodyView key={event.id} sent={text} diff={diff} /> : <p>{t('inspector.asking')}</p>}
         {hop && (
           <small>
             {[
@@ -76,5 +90,5 @@ export function RawView({ event }: { readonly event: TraceEvent }) {
   const isExchange = event.kind === 'hop' && event.role !== 'event';
   const exchange = isExchange ? [trace.hopById(event.exchange), trace.answerOf(event.exchange)] : [];
   const events = exchange.includes(event as HopEvent) ? exchange.filter((hop) => hop !== undefined) : [event];
-  return events.map((one) => <RawEvent key={one.id} event={one} />);
+  return events.map((one, i) => <RawEvent key={one.id} event={one} isReply={i > 0} />);
 }

@@ -17,6 +17,9 @@ export interface MemberWrite {
   readonly knownAtUs: number | undefined;
 }
 
+export const isInMajority = ({ knownAtUs }: MemberWrite, { committedAtUs }: Replication): boolean =>
+  knownAtUs !== undefined && knownAtUs <= (committedAtUs ?? Number.POSITIVE_INFINITY);
+
 export interface Replication {
   readonly index: number;
   readonly leader: PartId;
@@ -51,7 +54,7 @@ function includes(label: string, index: number): boolean {
   return first <= index && index <= last;
 }
 
-function etcdAt(trace: TraceWindow, member: PartId, us: number): EtcdDetail | undefined {
+export function etcdAt(trace: TraceWindow, member: PartId, us: number): EtcdDetail | undefined {
   const detail = trace.viewStateAt(member, us)?.detail;
   return detail?.kind === 'etcd' ? detail : undefined;
 }

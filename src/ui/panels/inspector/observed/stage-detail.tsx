@@ -1,9 +1,10 @@
 /** What an open row of the waterfall shows. */
-import type { RequestFacts } from '../../../../protocol/request-facts.ts';
+import type { FieldChange, RequestFacts } from '../../../../protocol/request-facts.ts';
 import { Authentication, Authorization } from '../../../inside/apiserver/access-stages.tsx';
 import { Mutation, Validation } from '../../../inside/apiserver/admission-stages.tsx';
 import '../../../inside/apiserver/texts.ts';
 import { useText } from '../../../kit/i18n.ts';
+import { HIDDEN } from '../../../story/poses/fields.ts';
 import { MessageTable } from './message-table.tsx';
 import { RaftDiagram } from './raft-diagram.tsx';
 import type { RequestCourse, Stage } from './request-course.ts';
@@ -13,6 +14,14 @@ interface StageDetailProps {
   readonly stage: Stage;
   readonly course: RequestCourse;
   readonly facts: RequestFacts | undefined;
+}
+
+/** kube-apiserver moves a Secret's `stringData` into its `data`. */
+function withoutSecrets(facts: RequestFacts): RequestFacts {
+  if (facts.attributes.resource !== 'secrets') return facts;
+  const hide = (change: FieldChange): FieldChange =>
+    /^(?:data|stringData|metadata)\b/.test(change.path) ? { ...change, value: HIDDEN } : change;
+  return { ...facts, defaults: facts.defaults?.map(hide) ?? null, mutations: facts.mutations.map(hide) };
 }
 
 function Content({ stage: { id }, course, facts }: StageDetailProps) {
@@ -29,7 +38,7 @@ function Content({ stage: { id }, course, facts }: StageDetailProps) {
   if (id === 'authorization') return <Authorization {...{ model, facts }} />;
   return (
     <>
-      <Mutation {...{ model, facts }} />
+      <Mutation model={model} facts={withoutSecrets(facts)} />
       <Validation {...{ model, facts }} />
     </>
   );

@@ -1,6 +1,7 @@
 /** Why an event happened, which is the nearest message, timer or action behind it, and what it led to. */
 import type { HopEvent, ObjectEvent, TraceEvent } from '../../../../protocol/trace.ts';
 import { kindIn } from '../../../canvas/evidence/summary.ts';
+import { isOnNetwork } from '../../../inside/node-kernel/connections.ts';
 import type { TranslatableText } from '../../../kit/i18n.ts';
 import {
   describeEvent,
@@ -98,6 +99,8 @@ export function describeWhy(
   }
   if (cause.role === 'request') return { code: 'evidence.why.request', params };
   const request = cause.role === 'answer' ? trace.hopById(cause.exchange) : undefined;
+  if (request === undefined && isOnNetwork(cause))
+    return { code: 'evidence.why.packet', params: { ...params, to: context.nameOf(cause.to) } };
   if (request === undefined) return describeEvent(cause, context);
   return { code: 'evidence.why.answer', params: { ...params, request: request.verb } };
 }
@@ -111,6 +114,8 @@ export function mainEffectsOf(trace: TraceWindow, { id }: TraceEvent): readonly 
   const isMain = (effect: TraceEvent, i: number): boolean => {
     const next = effects[i + 1];
     if (effect.kind === 'phase') return !(next?.kind === 'phase' && next.part === effect.part);
+    // That a process became a part of the simulation says nothing about Kubernetes.
+    if (effect.kind === 'note') return effect.code !== 'part.joined' && effect.code !== 'part.left';
     if (effect.kind !== 'hop') return effect.kind !== 'log';
     return effect.role === 'request' && effect.wire !== 'etcd';
   };

@@ -61,7 +61,7 @@ export function TestIt({ line }: { readonly line: string }) {
     void runGesture(session, { action: { kind: 'kubectl', session: 't1', line }, trigger: 'click' });
   };
   return (
-    <section>
+    <section className={css.test}>
       <h3 className={css.heading}>{t('evidence.test')}</h3>
       <div className={css.command}>
         <code>

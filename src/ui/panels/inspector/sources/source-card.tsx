@@ -68,9 +68,16 @@ function sourceOf(
       };
     }
     case 'absent':
+      return {
+        icon: <FileX />,
+        title,
+        note: t('evidence.at', { clock: formatClock(evidence.atUs ?? atUs) }),
+      };
     case 'state': {
-      const icon = evidence.kind === 'state' ? <Cpu /> : <FileX />;
-      return { icon, title, note: t('evidence.at', { clock: formatClock(evidence.atUs ?? atUs) }) };
+      const us = evidence.atUs ?? atUs;
+      const status = trace.viewStateAt(evidence.part, us)?.status;
+      const facts = [t('evidence.at', { clock: formatClock(us) }), status && t(`shell.status.${status}`)];
+      return { icon: <Cpu />, title, note: facts.filter(Boolean).join(' · ') };
     }
     case 'inferred':
       return { icon: <Layers />, title: t(`evidence.rule.${evidence.rule}.claim`), note: title };

@@ -1,6 +1,5 @@
 /** The pages of evidence that is neither an event nor an object: an inference, a count, a link or a part's state. */
 import { Check, Info, ScanSearch } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
 import {
   type Evidence,
   type Inferred,
@@ -8,10 +7,12 @@ import {
   type PartState,
   type Several,
 } from '../../../../protocol/evidence.ts';
+import { kindIn } from '../../../canvas/evidence/summary.ts';
 import { Button } from '../../../kit/button.tsx';
 import { type Translate, useText } from '../../../kit/i18n.ts';
 import { StatusGlyph } from '../../../kit/status-glyph.tsx';
 import { formatClock } from '../../../kit/template.ts';
+import { nameInKey } from '../../../narration/event-text.ts';
 import { setInside } from '../../../session/change-canvas.ts';
 import { useSession } from '../../../session/hooks.ts';
 import type { Citation } from '../../../session/state.ts';
@@ -22,10 +23,10 @@ import { Badge, Page, Pill } from '../page-parts.tsx';
 import { usePanel } from '../panel-context.ts';
 import css from '../panel.module.css';
 import { PropertyList } from '../section.tsx';
+import { kindOfKey } from '../subject.ts';
 import { RuleCard, TestIt } from './inference.tsx';
-import { citedObjectOf, SourceCard, sourcesOf } from './source-card.tsx';
-
-const SOURCES_SHOWN = 30;
+import { citedObjectOf, sourcesOf } from './source-card.tsx';
+import { SourceList } from './source-list.tsx';
 
 const HOLLOW_ARROW = (
   <svg
@@ -73,34 +74,10 @@ function Head({
   );
 }
 
-interface SourceListProps {
-  readonly title: string;
-  readonly sources: readonly Evidence[];
-  readonly atUs: number;
-  readonly children?: ReactNode;
-}
-
-function SourceList({ title, sources, atUs, children }: SourceListProps) {
-  const t = useText();
-  const [isWhole, setIsWhole] = useState(false);
-  const shown = isWhole ? sources : sources.slice(0, SOURCES_SHOWN);
-  if (sources.length === 0 && children === undefined) return null;
-  return (
-    <section>
-      <h3 className={css.heading}>{title}</h3>
-      <ul className={css.sources}>
-        {shown.map((evidence, i) => (
-          <SourceCard key={i} {...{ evidence, atUs }} />
-        ))}
-        {children}
-      </ul>
-      {shown.length < sources.length && (
-        <button type="button" className={css.link} onClick={() => setIsWhole(true)}>
-          {t('object.related.all', { n: sources.length })}
-        </button>
-      )}
-    </section>
-  );
+/** Events first, as they happened. */
+function inOrder(sources: readonly Evidence[]): readonly Evidence[] {
+  const idOf = (one: Evidence) => (one.kind === 'observed' ? one.events[0] : Number.MAX_SAFE_INTEGER);
+  return sources.toSorted((a, b) => idOf(a) - idOf(b));
 }
 
 function InferredPage({
@@ -119,7 +96,11 @@ function InferredPage({
         title={t(`evidence.rule.${rule}.claim`)}
         lead={t(`evidence.rule.${rule}.lead`)}
       />
-      <SourceList title={t('evidence.inferredFrom')} sources={from.flatMap(sourcesOf)} atUs={cited.atUs}>
+      <SourceList
+        title={t('evidence.inferredFrom')}
+        sources={inOrder(from.flatMap(sourcesOf))}
+        atUs={cited.atUs}
+      >
         <RuleCard rule={rule} />
       </SourceList>
       {test !== undefined && <TestIt line={test} />}
@@ -141,13 +122,32 @@ function ownershipOf(trace: TraceWindow, sources: readonly Evidence[], t: Transl
   return undefined;
 }
 
+/** "3 Pod objects", if the things are of one sort. */
+function countTitleOf(trace: TraceWindow, sources: readonly Evidence[], t: Translate): string {
+  const [first] = sources;
+  const n = sources.length;
+  const sortOf = (one: Evidence) => (one.kind === 'object' ? kindIn(trace, one.key) : one.kind);
+  if (first === undefined || sources.some((one) => sortOf(one) !== sortOf(first)))
+    return t('evidence.count', { n });
+  if (first.kind === 'object') return t('evidence.count.objects', { n, kind: sortOf(first) });
+  return t(first.kind === 'state' ? 'evidence.count.parts' : 'evidence.count', { n });
+}
+
+/** A missing object's card also cites the request that looked for it. */
+function absenceOf(sources: readonly Evidence[], t: Translate) {
+  const [missing, other] = sources.filter((one) => one.kind === 'absent');
+  if (missing === undefined || other !== undefined) return undefined;
+  const params = { kind: kindOfKey(missing.key), name: nameInKey(missing.key) };
+  return { title: t('evidence.all.absent', params), lead: t('evidence.all.absent.lead') };
+}
+
 function SeveralPage({ cited, evidence }: { readonly cited: Citation; readonly evidence: Several }) {
   const t = useText();
   const { trace } = useSession();
   const { kind } = evidence;
   const sources = kind === 'count' ? evidence.of : sourcesOf(evidence);
-  const words = (kind === 'all' && ownershipOf(trace, sources, t)) || {
-    title: t(`evidence.${kind}`, { n: sources.length }),
+  const words = (kind === 'all' && (ownershipOf(trace, sources, t) ?? absenceOf(sources, t))) || {
+    title: kind === 'count' ? countTitleOf(trace, sources, t) : t('evidence.all', { n: sources.length }),
     lead: t(sources.length === 0 ? 'evidence.count.none' : `evidence.${kind}.lead`),
   };
   return (
@@ -193,7 +193,7 @@ function StatePage({
       {state && (
         <section>
           <h3 className={css.heading}>{t('evidence.state.then')}</h3>
-          <div className={css.raw}>
+          <div className={css.state}>
             <StatusGlyph status={state.status} />
             {state.waitingFor !== null && <p>{t.say(state.waitingFor)}</p>}
             <PropertyList

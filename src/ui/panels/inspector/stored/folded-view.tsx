@@ -67,7 +67,7 @@ export function FoldedView({ versions, version }: FoldedViewProps) {
   const before = versions.at(-2);
   // Outside a step, the object's status takes a line above.
   const isOfStep = usePanel().selection.cited?.isOfStep === true;
-  const linesMax = useIsPhone() || !isOfStep ? FEWER_LINES_MAX : undefined;
+  const linesMax = isOfStep ? undefined : FEWER_LINES_MAX;
   const lines = useMemo(
     () => foldedYaml(version.object, before?.object, paths.split('\n').filter(Boolean), linesMax),
     [version, before, paths, linesMax],

@@ -9,6 +9,7 @@ import { useSession } from '../../../session/hooks.ts';
 import { diffLines } from '../../../widgets/diff/diff-lines.ts';
 import { DiffBody, PlainBody } from '../body-view.tsx';
 import css from '../panel.module.css';
+import { useHiddenValues } from '../secrets/use-hidden-values.tsx';
 import type { Version } from '../versions/writes.ts';
 
 /** As `kubectl get -o yaml` prints it. */
@@ -32,6 +33,7 @@ export function FullYaml({ versions, index, onChoose }: FullYamlProps) {
   const view = before === undefined ? 'yaml' : wanted;
   const text = useMemo(() => yamlOf(shown), [shown]);
   const diff = useMemo(() => (before === undefined ? [] : diffLines(yamlOf(before), text)), [before, text]);
+  const body = useHiddenValues({ text, diff }, { isOfSecret: shown?.object.kind === 'Secret' });
   const hasAllVersions = (versions[1]?.atUs ?? Number.POSITIVE_INFINITY) >= trace.startUs;
   // Before its start, the trace has only the first and the latest version. Going there loads the others.
   const gapUs = before && shown && shown.atUs < trace.startUs ? shown.atUs - 1 : undefined;
@@ -78,7 +80,10 @@ export function FullYaml({ versions, index, onChoose }: FullYamlProps) {
         <CopyButton text={text} label={t('evidence.copy')} />
       </div>
       {view === 'diff' && gapUs !== undefined && <p className={css.subtitle}>{t('inspector.object.gap')}</p>}
-      <div className={css.raw}>{view === 'yaml' ? <PlainBody text={text} /> : <DiffBody lines={diff} />}</div>
+      {body.toggle}
+      <div className={css.raw}>
+        {view === 'yaml' ? <PlainBody text={body.text} /> : <DiffBody lines={body.diff} />}
+      </div>
     </>
   );
 }

@@ -2,6 +2,7 @@
 import { Code, List } from 'lucide-react';
 import { type ReactNode, useMemo, useState } from 'react';
 import type { KubeObject } from '../../../../kube/json/value.ts';
+import { stored } from '../../../../protocol/evidence.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { formatClock } from '../../../kit/template.ts';
 import { useIsPhone } from '../../../kit/use-is-phone.ts';
@@ -17,6 +18,7 @@ import { Page, ViewButton } from '../page-parts.tsx';
 import { usePanel } from '../panel-context.ts';
 import css from '../panel.module.css';
 import { RelatedObjects } from '../related-objects.tsx';
+import { SourceList } from '../sources/source-list.tsx';
 import { FoldedView, VersionChooser } from './folded-view.tsx';
 import { FullYaml } from './full-yaml.tsx';
 import { ObjectDetails } from './object-details.tsx';
@@ -57,6 +59,10 @@ function AbsentPage({ shown, head }: HeadedProps) {
   const { trace } = useSession();
   const { id } = usePanel().selection;
   const absent = trace.imported ? 'object.missing' : 'evidence.absent.lead';
+  // A misspelled name is easiest to see beside the real ones.
+  const others = trace
+    .objectsAt(shown.atUs, id.slice(0, id.lastIndexOf('/') + 1))
+    .map(({ key, object }) => stored(key, object as KubeObject));
   const related = (
     <div className={inspector.middle}>
       <RelatedObjects id={id} />
@@ -71,6 +77,9 @@ function AbsentPage({ shown, head }: HeadedProps) {
           clock: formatClock(shown.atUs),
         })}
       </p>
+      {shown.state === 'absent' && (
+        <SourceList title={t('evidence.absent.others')} sources={others} atUs={shown.atUs} />
+      )}
     </Page>
   );
 }

@@ -1,6 +1,7 @@
 /** An object as a list of fields, with paths that stay the same when a list is reordered. */
 import { isObject, type KubeObject } from '../../../../kube/json/value.ts';
 import { printYaml } from '../../../../kube/printers/yaml-json.ts';
+import { HIDDEN } from '../../../story/poses/fields.ts';
 
 export interface Field {
   /** `spec.containers[nginx].image` */
@@ -11,7 +12,6 @@ export interface Field {
 }
 
 const VALUE_LETTERS_MAX = 72;
-const HIDDEN = '••••••';
 
 /** What tells the items of a list apart, if anything does. */
 function namesOf(list: readonly unknown[]): readonly string[] | undefined {

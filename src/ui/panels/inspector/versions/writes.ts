@@ -59,8 +59,10 @@ export function lastWriteOf(
 ): ObjectEvent | undefined {
   const valueIn = (version: Version | undefined) => version && fieldsOf(version.object).get(path)?.value;
   const version = versions.findLast((one, i) => !jsonEqual(valueIn(one), valueIn(versions[i - 1])));
-  const isKnown = version !== undefined && (version.atUs >= trace.startUs || version === versions[0]);
-  return isKnown ? writeOfVersion(trace, version) : undefined;
+  const write = version && writeOfVersion(trace, version);
+  // The first version that the trace has may be a later one, as in a lab, whose setup is hidden.
+  const isKnown = version === versions[0] ? write?.verb === 'ADDED' : (version?.atUs ?? 0) >= trace.startUs;
+  return isKnown ? write : undefined;
 }
 
 const API_VERBS: Readonly<Record<string, string>> = { POST: 'create', PUT: 'update' };
