@@ -187,7 +187,7 @@ const SHOTS: readonly Shot[] = [
       view: { theme },
     })),
   ),
-  { name: 'first-pod-dark', moment: { ...REPORTED, last: true, at: 0.4 }, panelsInPx: 480 },
+  { name: 'first-pod-dark', moment: { ...REPORTED, last: true, at: 0.4 }, view: { isTerminalAside: true } },
   { name: 'xray-scheduler', moment: SCORED, view: { xray: 'kube-scheduler' } },
   { name: 'xray-etcd', moment: WRITING, view: { xray: 'etcd-1' } },
   {
