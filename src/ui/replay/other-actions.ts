@@ -1,4 +1,5 @@
 /** The stories of actions that were not typed in a terminal, and that write nothing. */
+import { fact } from '../../protocol/cited-text.ts';
 import { observed } from '../../protocol/evidence.ts';
 import type { HopEvent, LogEvent, NoteEvent, PhaseEvent } from '../../protocol/trace.ts';
 import { KUBECTL } from '../cluster-model/components/topology.ts';
@@ -68,7 +69,8 @@ function machinePicture(trace: TraceWindow, action: NoteEvent, untilUs: number, 
     records: keys,
     written: keys,
   };
-  return { ...caption(change, change, { name }), atUs: writes[0]?.atUs ?? action.atUs, picture };
+  const said = caption(change, change, { name: fact(name, observed(action)) });
+  return { ...said, atUs: writes[0]?.atUs ?? action.atUs, picture };
 }
 
 function shotOf(trace: TraceWindow, action: NoteEvent, untilUs: number, t: Translate): Picture {
@@ -82,13 +84,18 @@ function shotOf(trace: TraceWindow, action: NoteEvent, untilUs: number, t: Trans
     const sent = n > 0 && first && nodeOf(first.to) !== '' ? [first] : [];
     const verb = t('replay.fault.request');
     const flows = sent.map((hop) => ({ stops: [USERS, hop.to], verb, evidence: observed(hop) }));
-    return { ...caption('traffic', 'traffic', { n }), atUs: sent[0]?.atUs ?? atUs, picture: { flows } };
+    const said = caption('traffic', 'traffic', { n: fact(n, observed(action)) });
+    return { ...said, atUs: sent[0]?.atUs ?? atUs, picture: { flows } };
   }
   const request = requestOf(trace, action, untilUs);
   if (request === undefined) return { ...caption('unsent', 'unsent'), atUs, picture: {} };
   const { verb, id, to } = request;
+  const answer = trace.answerOf(id);
   return {
-    ...caption('sent', 'sent', { verb, code: trace.answerOf(id)?.verb ?? '…' }),
+    ...caption('sent', 'sent', {
+      verb: fact(verb, observed(request)),
+      code: fact(answer?.verb ?? '…', observed(answer ?? request)),
+    }),
     atUs: request.atUs,
     picture: { flows: [{ stops: [KUBECTL, to], verb, evidence: observed(request) }] },
   };

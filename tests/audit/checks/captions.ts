@@ -1,6 +1,7 @@
 /** Each name and number in a caption occurs in what its variable cites, or is a count or a duration of that. */
 import type { Evidence } from '../../../src/protocol/evidence.ts';
 import type { TraceEvent } from '../../../src/protocol/trace.ts';
+import type { EtcdDetail } from '../../../src/protocol/view-state.ts';
 import { sourcesOf } from './history.ts';
 import type { Problem } from './input.ts';
 import { type Check, occursIn, type Picture } from './picture.ts';
@@ -92,10 +93,25 @@ function isDuration(text: string, evidence: Evidence, picture: Picture): boolean
   );
 }
 
+/** If it cites only members of etcd: their majority, and how far the last one's log is behind the first one's. */
+function raftNumbersIn(evidence: Evidence, { history: { record }, frame }: Picture): readonly number[] {
+  const sources = sourcesOf(evidence);
+  const members = sources.filter((one) => one.kind === 'state').filter(({ part }) => /etcd-\d+$/.test(part));
+  if (members.length < 2 || members.length < sources.length) return [];
+  const logs = members.map(({ part, atUs = frame.atUs }) => {
+    const state = record.viewStateAt(part, atUs) as { readonly detail?: EtcdDetail } | undefined;
+    return state?.detail;
+  });
+  // A member that has stopped keeps only what was on its disk.
+  const ends = [logs.at(-1)?.lastIndex, logs.at(-1)?.onDiskIndex];
+  return [Math.floor(members.length / 2) + 1, ...ends.map((end = 0) => (logs[0]?.lastIndex ?? 0) - end)];
+}
+
 function hasNumber(text: string, evidence: Evidence, picture: Picture): boolean {
   const value = Number(text);
   if (evidence.kind === 'count') return evidence.of.length === value;
   if (countsIn(evidence).includes(value)) return true;
+  if (raftNumbersIn(evidence, picture).includes(value)) return true;
   // CPUs are stored in thousandths, durations in microseconds, and percentages as shares.
   const stored = [value, value / 100, value * 1000, value * 1_000_000].map((one) =>
     String(Math.round(one * 1000) / 1000),

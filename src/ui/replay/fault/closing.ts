@@ -1,18 +1,18 @@
 /** The last step: the verdict, and what waits. */
 import { isPodReady } from '../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
-import { counted, observed, stored } from '../../../protocol/evidence.ts';
+import { stored } from '../../../protocol/evidence.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import { podId } from '../../shapes/things/pod.ts';
 import { Health, isPlaneNeed } from './health.ts';
 import type { Impact } from './impact.ts';
-import { type Incident, isInPlane, shownNodesOf } from './incident.ts';
+import { citedNodeOf, type Incident, isInPlane, shownNodesOf } from './incident.ts';
 import { podsAt } from './node/site.ts';
 import { userRequestsOf } from './observed.ts';
 import { subjectViewOf } from './opening.ts';
 import { isHindrance, trialRecord, TRIALS } from './plane-shots.ts';
-import { clientCommandOf, CREATE_COMMANDS, faultNotesAt, predicted, requestProgramOf } from './predicted.ts';
+import { clientCommandOf, CREATE_COMMANDS, predicted, requestProgramOf } from './predicted.ts';
 import { partsWith } from './roles.ts';
 import { caption, type Named } from './texts.ts';
 import {
@@ -45,28 +45,25 @@ function verdictOf({ outage, harmless }: Impact, reactions: readonly Shot[]): Na
 }
 
 function verdictShot(
+  { trace }: Incident,
   impact: Impact,
   own: Named<'verdict'>,
   timing: ReturnType<typeof timingOf>,
   reactions: readonly Shot[],
   t: Translate,
 ): Shot {
-  const { us, outages, node } = impact;
+  const { us, outages } = impact;
   const name = own === 'recovered' && impact.faultCount > 0 ? 'partly' : own;
   const flapped = shotAbout(reactions, 'unknown')?.what.params?.['node'];
-  const params = {
-    node: name === 'flapped' ? String(flapped) : node,
-    ...timing,
-    n: impact.faultCount,
-  };
+  const node = name === 'flapped' ? String(flapped) : impact.node;
   const isGood = name === 'recovered' || name === 'absorbed' || name === 'failover' || name === 'detour';
   const isBad = name === 'api' || name === 'store' || name === 'power';
   const verdict: Note = {
-    text: t(`replay.fault.${name}.verdict`, params),
+    text: t(`replay.fault.${name}.verdict`, { node, ...timing, n: impact.faultCount }),
     tone: isGood ? 'good' : isBad ? 'bad' : 'warning',
   };
   return {
-    ...caption(`${name}.end`, `${name}.end`, params),
+    ...caption(`${name}.end`, `${name}.end`, { node: citedNodeOf(trace, node, us) }),
     atUs: us,
     chapter: 'outcome',
     picture: { outages, verdict },
@@ -183,13 +180,7 @@ export function closingShot(incident: Incident, given: Impact, shots: readonly S
   const timing = timingOf(Math.max(0, ...waits));
   const own = verdictOf(impact, shots);
   const name = own === 'failover' && isDetour(incident, shots) ? 'detour' : own;
-  const faults = faultNotesAt(incident, impact.us).map((note) => ({ evidence: observed(note) }));
-  const evidence = [
-    ...(faults.length > 0 ? [counted(faults)] : []),
-    ...lanes.flatMap(({ end }) => end?.evidence ?? []),
-    ...(shotAbout(shots, 'unknown')?.evidence ?? []),
-  ];
-  const shot = { ...verdictShot(impact, name, timing, shots, t), evidence };
+  const shot = verdictShot(incident, impact, name, timing, shots, t);
   if (isPlaneNeed(name))
     return { ...shot, picture: { ...shot.picture, ...outageView(incident, impact, t), lanes } };
   const picture = {

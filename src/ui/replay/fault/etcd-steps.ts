@@ -1,5 +1,6 @@
 /** How etcd and its clients react to a fault: an election, another member, and the majority that still commits. */
-import { counted, type Evidence, observed, observedAll, stateOf } from '../../../protocol/evidence.ts';
+import { countOf, fact, type Variables } from '../../../protocol/cited-text.ts';
+import { type Evidence, observed, observedAll, stateOf } from '../../../protocol/evidence.ts';
 import { ANYONE } from '../../../protocol/fault.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
@@ -28,7 +29,7 @@ import {
 import { CREATE_COMMANDS, predicted } from './predicted.ts';
 import { machineOf, nodeOf, partsWith, roleOf } from './roles.ts';
 import { caption } from './texts.ts';
-import { type Flow, type Lane, type Shot, shotAbout, timingOf, type View } from './view.ts';
+import { citedTimingOf, type Flow, type Lane, type Shot, shotAbout, type View } from './view.ts';
 
 /** Long enough for a few Lease renewals to reach etcd's log. */
 const LOG_IN_US = 3 * SECOND_IN_US;
@@ -104,12 +105,12 @@ function electionShots(incident: Incident, t: Translate): readonly Shot[] {
   if (won === undefined) return [];
   const timeout = roles.find(({ id, to }) => id < won.id && to === 'PreCandidate');
   const [old, afterInUs] = [leaderAt(incident, action.atUs - 1), won.atUs - action.atUs];
-  const params = { name: won.part, ...timingOf(afterInUs) };
+  const params = { name: fact(won.part, observed(won)), ...citedTimingOf(action, won.atUs, observed(won)) };
   const lane: Lane = {
     name: t('replay.fault.store.lane'),
     before: old ? t('replay.fault.leads', { name: old }) : t('replay.fault.noQuorum'),
     wait: t('replay.fault.election.wait'),
-    end: { afterInUs, text: t('replay.fault.leads', params), evidence: observed(won) },
+    end: { afterInUs, text: t('replay.fault.leads', { name: won.part }), evidence: observed(won) },
   };
   const subjects = link ? [[link.a, link.b].toSorted().join('~')] : [];
   const handover = hopsOf(incident, won.atUs).find(({ verb }) => verb === 'MsgTimeoutNow');
@@ -118,7 +119,6 @@ function electionShots(incident: Incident, t: Translate): readonly Shot[] {
     atUs: won.atUs,
     chapter: 'takeover',
     picture: showForm('raft', '', { keys: ['votes', 'timers'], subjects }),
-    evidence: [observed(won)],
     lanes: [lane],
   };
   if (isRepair) return [elected];
@@ -135,10 +135,8 @@ function electionShots(incident: Incident, t: Translate): readonly Shot[] {
   if (handover === undefined) return [elected];
   const flows = hopFlows(handover, { verb: t('replay.fault.transfer.label'), turn: 0 });
   const picture = { open: ['etcd'], flows } as const;
-  return [
-    { ...caption('transfer', 'transfer', params), atUs: action.atUs, chapter: 'takeover', picture },
-    elected,
-  ];
+  const said = caption('transfer', 'transfer', { name: fact(handover.to, observed(handover)) });
+  return [{ ...said, atUs: action.atUs, chapter: 'takeover', picture }, elected];
 }
 
 /** A kube-apiserver gives up its member for another. */
@@ -154,10 +152,10 @@ function endpointShots(incident: Incident, t: Translate): readonly Shot[] {
   const [old, member] = [endpointAt(server, action.atUs - 1), endpointAt(server, endUs)];
   const atUs = turnOf(incident, (us) => endpointAt(server, us) === member) ?? endUs;
   const afterInUs = atUs - action.atUs;
-  const params = { name: nameOf(incident, server, t), member, old, ...timingOf(afterInUs) };
   const isSilent = afterInUs > LOG_IN_US;
   const former = stateOf(server, action.atUs - 1);
   const current = stateOf(server, atUs);
+  const params = { name: fact(nameOf(incident, server, t), former), old: fact(old, former) };
   const lanes = [
     {
       name: t('replay.fault.on', { name: 'kube-apiserver', machine: machineOf(trace, atUs, server) }),
@@ -174,7 +172,6 @@ function endpointShots(incident: Incident, t: Translate): readonly Shot[] {
     atUs: stuckUs,
     chapter: 'impact',
     picture: { ...view, flows: [blocked] },
-    evidence: [former],
   };
   const first = hopsOf(incident, endUs).find(
     ({ from, to, role }) => from === server && to === member && role === 'request',
@@ -183,9 +180,12 @@ function endpointShots(incident: Incident, t: Translate): readonly Shot[] {
   return [
     ...(isSilent && !isHindrance(incident) ? [stuck] : []),
     {
-      ...caption('endpoint', isSilent ? 'timed-out' : 'closed', params),
+      ...caption('endpoint', isSilent ? 'timed-out' : 'closed', {
+        ...params,
+        member: fact(member, current),
+        ...citedTimingOf(action, atUs, current),
+      }),
       atUs: Math.max(atUs, first?.atUs ?? 0),
-      evidence: [former, current],
       chapter: 'takeover',
       picture: { ...view, flows, former: [server, old] },
       lanes,
@@ -278,15 +278,21 @@ function committedWriteOf(incident: Incident, sinceUs: number, leader: PartId) {
 const bypassesLeader = ({ link }: Incident, leader: PartId): boolean =>
   link !== undefined && [link.a, link.b].every((end) => end !== leader && end !== ANYONE);
 
-const statesOf = (members: readonly PartId[], us: number): Evidence =>
-  counted(members.map((member) => ({ evidence: stateOf(member, us) })));
+const statesOf = (members: readonly PartId[], us: number): readonly Evidence[] =>
+  members.map((member) => stateOf(member, us));
+
+/** How many members etcd has, and how many of them are a majority. */
+function quorumOf(members: readonly PartId[], us: number): Variables {
+  const states = statesOf(members, us);
+  return { all: countOf(states), needed: fact(quorumSizeOf(members.length), { kind: 'all', of: states }) };
+}
 
 function commitShot(incident: Incident, sinceUs: number, t: Translate): Shot {
   const { trace, fault, endUs } = incident;
   const members = partsWith(trace, 'etcd');
   const leader = leaderAt(incident, sinceUs);
-  const params = { all: members.length, needed: quorumSizeOf(members.length) };
-  const shot = { atUs: sinceUs, chapter: 'impact', evidence: [statesOf(members, sinceUs)] } as const;
+  const params = quorumOf(members, sinceUs);
+  const shot = { atUs: sinceUs, chapter: 'impact' } as const;
   if (leader === undefined) {
     const name = new Health(trace, sinceUs).quorum().length > 0 ? 'leaderless' : 'no-quorum';
     const flows = [...blockedFlows(incident, sinceUs, t), ...voteFlows(incident, sinceUs, t)];
@@ -306,7 +312,11 @@ function commitShot(incident: Incident, sinceUs: number, t: Translate): Shot {
   const { flows, entries } = replicationOf(incident, atUs, write.append, t);
   const holders = members.filter((one) => entries.get(one)?.tone === 'good');
   return {
-    ...caption('quorum', why, { ...params, count: holders.length, missing: members.length - holders.length }),
+    ...caption('quorum', why, {
+      ...params,
+      count: countOf(statesOf(holders, atUs)),
+      missing: holders.length < members.length,
+    }),
     atUs,
     chapter: 'impact',
     picture: {
@@ -314,7 +324,6 @@ function commitShot(incident: Incident, sinceUs: number, t: Translate): Shot {
       flows: inTurns([...writeFlows(incident, write, leader, undefined, t), ...flows]),
       entries,
     },
-    evidence: [statesOf(members, atUs), statesOf(holders, atUs)],
   };
 }
 
@@ -334,7 +343,10 @@ function catchUpShot(incident: Incident, atUs: number, t: Translate): Shot | und
   const back = members.filter((one) => parts.includes(one) && one !== leader && missedOf(one) > 2);
   const [name] = back;
   if (leader === undefined || name === undefined || behindOf(incident, atUs, name) > 2) return undefined;
-  const index = Math.max(...members.map((one) => memberAt(trace, one, action.atUs - 1).lastIndex));
+  const logs = members.map((one) => memberAt(trace, one, action.atUs - 1));
+  const index = Math.max(...logs.map(({ lastIndex }) => lastIndex));
+  const compared = [logs.find(({ lastIndex }) => lastIndex === index), logs.find(({ id }) => id === name)];
+  const n = fact(missedOf(name), { kind: 'all', of: compared.flatMap((log) => log?.evidence ?? []) });
   const flows = back.flatMap((one): readonly Flow[] => {
     const hops = catchUpHopsOf(incident, atUs, one, index).filter(({ from }) => from === leader);
     const evidence = observedAll(hops);
@@ -346,11 +358,10 @@ function catchUpShot(incident: Incident, atUs: number, t: Translate): Shot | und
     members.filter((one) => behindOf(incident, atUs, one) <= 2).map((one) => [one, note]),
   );
   return {
-    ...caption('rejoined', 'rejoined', { name, n: missedOf(name) }),
+    ...caption('rejoined', 'rejoined', { name: fact(name, stateOf(name, atUs)), n }),
     atUs,
     chapter: 'recovery',
     picture: { open: ['etcd'], flows, entries },
-    evidence: [statesOf(members, action.atUs - 1)],
   };
 }
 
@@ -382,7 +393,8 @@ function majorityShots(incident: Incident, late: PartId, t: Translate): readonly
     if (atUs === undefined || memberAt(trace, late, atUs).onDiskIndex >= index) continue;
     const { flows, entries } = replicationOf(incident, atUs, append, t);
     const picture: View = { open: ['etcd'], flows: flows.map((flow) => ({ ...flow, turn: 0 })), entries };
-    return [{ ...caption('majority', 'majority', { name: late }), atUs, chapter: 'impact', picture }];
+    const said = caption('majority', 'majority', { name: fact(late, observed(append)) });
+    return [{ ...said, atUs, chapter: 'impact', picture }];
   }
   return [];
 }
@@ -398,7 +410,7 @@ function latencyShots(
   const latency = latencyOf(incident);
   const write = etcdWritesOf(incident, endUs).find(({ request }) => request === latency?.typical);
   if (!latency?.isNoticeable || !write || (late && write.call.to !== late)) return [];
-  const { usual, now, atUs, evidence } = latency;
+  const { usual, now, atUs } = latency;
   const { call } = write;
   const flows = [
     ...writeFlows(incident, write, leader, 'late', t),
@@ -411,8 +423,12 @@ function latencyShots(
     gauge: 'latency',
     ...(late && { duties: new Map([[call.from, waits]]) }),
   };
-  const said = caption('latency', late ? 'through' : 'slow-leader', { usual, now, name: call.to });
-  return [{ ...said, atUs, chapter: 'impact', picture, evidence: [evidence] }];
+  const said = caption('latency', late ? 'through' : 'slow-leader', {
+    usual,
+    now,
+    name: fact(call.to, observed(call)),
+  });
+  return [{ ...said, atUs, chapter: 'impact', picture }];
 }
 
 /** A slow member, or a slow or lossy link between two. */

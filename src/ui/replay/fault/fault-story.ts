@@ -1,5 +1,4 @@
 /** The story of a fault or a repair: what breaks, who notices and when, what takes over, and what waits. */
-import { observed } from '../../../protocol/evidence.ts';
 import { drawStory } from '../../floor-plan/draw-story.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { ReplayStep } from '../../narration/story-step.ts';
@@ -34,14 +33,13 @@ export function stepsOfShots(
   );
   const drawings = [...drawStory(faultPictures(subject, drawn, t))];
   let standUs = subject.action.atUs - 1;
-  return shots.map(({ atUs, chapter, what, why, picture, evidence = [] }): ReplayStep | DrawnStep => {
+  return shots.map(({ atUs, chapter, what, why, picture }): ReplayStep | DrawnStep => {
     const freeUs = standUs + 1;
     standUs = Math.max(atUs, freeUs + MOTION_IN_US);
     const step = {
       kind: 'replay',
       what,
       why,
-      evidence: [observed(subject.action), ...evidence],
       standUs,
       event: 0,
       lights: [],

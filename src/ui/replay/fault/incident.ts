@@ -1,5 +1,6 @@
 /** What a fault or a repair has changed, and how long its story is followed. */
 import type { Pod } from '../../../kube/types/pod.ts';
+import { fact, type Fact } from '../../../protocol/cited-text.ts';
 import {
   type ActiveFault,
   ANYONE,
@@ -13,6 +14,7 @@ import type { PartId } from '../../../protocol/ids.ts';
 import type { NoteEvent } from '../../../protocol/trace.ts';
 import { isKubeletUnreachable } from '../../cluster-model/components/part-fault.ts';
 import { workersFirst } from '../../cluster-model/nodes/workers-first.ts';
+import { evidenceAt } from '../../trace/evidence-at.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { cardOf, machineOf, nodeOf, podKeyOf, type Role, roleOf, ROLES } from './roles.ts';
@@ -38,6 +40,10 @@ export function shownNodesOf(
   const known = workersFirst(trace.objectsAt(us, 'nodes/'));
   return [...new Set([...nodes, ...known])].slice(0, NODES_MAX);
 }
+
+/** A node's name, as its record has it. */
+export const citedNodeOf = (trace: TraceWindow, node: string, us: number): Fact<string> =>
+  fact(node, evidenceAt(trace, `nodes/${node}`, us));
 
 export interface Incident extends Focus {
   readonly fault: Fault;

@@ -1,4 +1,5 @@
 /** How much a slow component or link delays things. */
+import { fact, type Fact } from '../../../protocol/cited-text.ts';
 import { allOf, type Cited, observed, observedAll } from '../../../protocol/evidence.ts';
 import { ANYONE, isOnLink } from '../../../protocol/fault.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
@@ -19,8 +20,8 @@ const NOTICEABLE_FACTOR = 1.3;
 const RETRANSMIT_IN_US = 200_000;
 
 export interface Latency extends Cited {
-  readonly usual: number;
-  readonly now: number;
+  readonly usual: Fact<number>;
+  readonly now: Fact<number>;
   readonly isNoticeable: boolean;
   /** When the last measured write has been answered. */
   readonly atUs: number;
@@ -58,8 +59,8 @@ export function compareTrips(before: readonly RoundTrip[], since: readonly Round
   const later = observedAll(since.map(({ request }) => request));
   if (!typical || !earlier || !later) return undefined;
   return {
-    usual,
-    now,
+    usual: fact(usual, earlier),
+    now: fact(now, later),
     isNoticeable: now > usual * NOTICEABLE_FACTOR,
     atUs: Math.max(...since.map(({ answer }) => answer.atUs)),
     typical: typical.request,
@@ -129,8 +130,8 @@ function causeOf({ fault, action }: Incident, t: Translate): Meter | undefined {
 
 /** The delayed messages that account for a write's time, if they do. */
 function crossingsOf({ fault, link }: Incident, { usual, now }: Latency, t: Translate): readonly string[] {
-  if (fault.kind !== 'delay' || link?.isOneWay || Math.abs((now - usual) / fault.delayInUs - 2) > 0.2)
-    return [];
+  const extraInUs = now.value - usual.value;
+  if (fault.kind !== 'delay' || link?.isOneWay || Math.abs(extraInUs / fault.delayInUs - 2) > 0.2) return [];
   const delay = t('replay.fault.delay.label', { delay: fault.delayInUs });
   return [t('replay.fault.request'), t('replay.fault.response')].map((name) => `${name} ${delay}`);
 }
@@ -143,8 +144,8 @@ export function metersOf(incident: Incident, t: Translate): (us: number) => read
   const amountOf = (after: number) => [after, t('replay.fault.after', { after })] as const;
   const effect: Meter = {
     title: t('replay.fault.latency.meter'),
-    usual: amountOf(latency.usual),
-    now: amountOf(latency.now),
+    usual: amountOf(latency.usual.value),
+    now: amountOf(latency.now.value),
     parts: crossingsOf(incident, latency, t),
     evidence: latency.evidence,
   };

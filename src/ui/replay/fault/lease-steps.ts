@@ -1,4 +1,5 @@
 /** How the scheduler and the controller manager react to a fault: a Lease runs out, and another process acquires it. */
+import { fact, phrasing, type Variables } from '../../../protocol/cited-text.ts';
 import { observed } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { HopEvent, NoteEvent } from '../../../protocol/trace.ts';
@@ -22,13 +23,13 @@ import {
   TRIALS,
 } from './plane-shots.ts';
 import {
+  citedTimingOf,
   ELECTED,
   type Elected,
   type Flow,
   type Lane,
   leaseRecord,
   type Shot,
-  timingOf,
   type View,
 } from './view.ts';
 import { machineOf, partsWith, roleOf, shortNameOf } from './roles.ts';
@@ -99,6 +100,18 @@ function laneOf(incident: Incident, note: NoteEvent, t: Translate): Lane {
   };
 }
 
+/** Who has lost or won a Lease, and when the last of them did. */
+const variablesOf = (
+  incident: Incident,
+  first: NoteEvent,
+  notes: readonly NoteEvent[],
+  t: Translate,
+): Variables => ({
+  name: fact(nameOf(incident, first.part, t), observed(first)),
+  n: phrasing(notes.length),
+  ...citedTimingOf(incident.action, lastUsOf(notes), observed(first, ...notes)),
+});
+
 /** The Lease runs out while nothing is done. */
 function waitShots(
   incident: Incident,
@@ -122,8 +135,8 @@ function waitShots(
     trialRecord(incident, atUs, tier, false, t),
   ]);
   const params = {
-    n: tiers.length,
-    effect: t(`replay.fault.${tiers.length > 1 ? 'both' : (tiers[0] ?? 'scheduler')}.effect`),
+    n: phrasing(tiers.length),
+    effect: phrasing(t(`replay.fault.${tiers.length > 1 ? 'both' : (tiers[0] ?? 'scheduler')}.effect`)),
   };
   const name = isNew ? 'observed' : 'expiry';
   return [
@@ -167,12 +180,10 @@ function lostShots(
     lanes.length > 0 || incident.isRepair
       ? []
       : lost.map((note) => ({ ...laneOf(incident, note, t), wait: t('replay.fault.renewal.wait'), end }));
-  const params = { name: nameOf(incident, first.part, t), n: lost.length, ...timingOf(atUs - action.atUs) };
   return [
     {
-      ...caption('lease-lost', isDeposed ? 'deposed' : 'lease-lost', params),
+      ...caption('lease-lost', isDeposed ? 'deposed' : 'lease-lost', variablesOf(incident, first, lost, t)),
       atUs,
-      evidence: [evidence],
       chapter: 'detection',
       picture: {
         open: tiers,
@@ -209,7 +220,7 @@ function wonShots(
   lanes: readonly Lane[],
   t: Translate,
 ): readonly Shot[] {
-  const [{ action }, [first]] = [incident, won];
+  const [first] = won;
   if (first === undefined) return [];
   const [atUs, tiers] = [lastUsOf(won), won.map(tierOf)];
   const flows = won.flatMap((note): readonly Flow[] => {
@@ -224,13 +235,11 @@ function wonShots(
   const records = tiers.flatMap((tier) => [leaseRecord(tier), trialRecord(incident, atUs, tier, true, t)]);
   const { cause } = vacancyFor(incident, first);
   const why = won.every((note) => vacancyFor(incident, note).cause === cause) ? cause : 'vacant';
-  const params = { name: nameOf(incident, first.part, t), n: won.length, ...timingOf(atUs - action.atUs) };
   return [
     ...releaseShots(incident, first, lanes, t),
     {
-      ...caption('lease-won', why, params),
+      ...caption('lease-won', why, variablesOf(incident, first, won, t)),
       atUs,
-      evidence: [observed(first, ...won)],
       chapter: 'takeover',
       picture: { open: tiers, flows, records, lanes },
       lanes,
@@ -299,7 +308,7 @@ function steadyShots(incident: Incident, tier: Elected, t: Translate): readonly 
   const said = steadyCaption(incident, part, leader, server, latency);
   return [
     ...(isHit ? retransmissionShots(incident, { open: [tier], records: [lease] }, t) : []),
-    { ...said, atUs, chapter: 'impact', picture: plane, evidence: latency ? [latency.evidence] : [] },
+    { ...said, atUs, chapter: 'impact', picture: plane },
   ];
 }
 

@@ -5,23 +5,16 @@ import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Tone } from '../../shapes/poses/pose.ts';
-import {
-  absent,
-  type Cited,
-  counted,
-  deleted,
-  observed,
-  type Several,
-  stored,
-} from '../../../protocol/evidence.ts';
-import { countOf } from '../../../protocol/reason.ts';
+import { countOf, fact, type Fact } from '../../../protocol/cited-text.ts';
+import { absent, deleted, type Evidence, observed, stored } from '../../../protocol/evidence.ts';
+import { countOf as amountOf } from '../../../protocol/reason.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { isNewPod, restartsOf, wasSound } from './pods.ts';
-import type { Focus, Incident } from './incident.ts';
+import { citedNodeOf, type Focus, type Incident } from './incident.ts';
 import { inTurns, writeFlows, writesOf } from './observed.ts';
 import { podKeyOf } from './roles.ts';
 import { caption, type Named } from './texts.ts';
-import { type Shot, shotAbout, timingOf, type View } from './view.ts';
+import { citedTimingOf, type Shot, shotAbout, type View } from './view.ts';
 
 const HEARTBEAT_IN_US = 10 * SECOND_IN_US;
 /** By then, controllers have reacted to a status with taints and endpoints. */
@@ -80,26 +73,26 @@ export function changesOf<T>({ trace, action, endUs }: Incident, prefix: string)
 export const matching = <T>(changes: readonly Change<T>[], holds: Rule<T>['holds']): readonly Change<T>[] =>
   changes.filter(({ before, after }) => holds(after) && !holds(before));
 
-/** The versions that some changes have written, one for each object. */
-export function changedOf(changes: readonly Change<Node | Pod>[]): Several {
+/** The version that a change has written. */
+export const versionOf = ({ key, before, after }: Change<Node | Pod>): Evidence =>
+  after ? stored(key, after) : before ? deleted(key, before) : absent(key);
+
+/** The number of objects that some changes have written. */
+export function changedCountOf(changes: readonly Change<Node | Pod>[]): Fact<number> {
   const byUid = new Map(changes.map((change) => [(change.after ?? change.before)?.metadata.uid, change]));
-  return counted(
-    [...byUid.values()].map(({ key, before, after }) => ({
-      evidence: after ? stored(key, after) : before ? deleted(key, before) : absent(key),
-    })),
-  );
+  return countOf([...byUid.values()].map(versionOf));
 }
 
-/** The limit in the Reason that the controller recorded with its write. */
+/** The limit in seconds, from the Reason that the controller recorded with its write. */
 export function limitOf(
   { trace, action }: Focus,
   rule: 'heartbeat' | 'toleration',
   atUs: number,
-): (Cited & { readonly seconds: number }) | undefined {
+): Fact<number> | undefined {
   const hop = trace.hops.findLast(
     (one) => one.reason?.rule === rule && one.atUs > action.atUs && one.atUs <= atUs,
   );
-  return hop?.reason && { seconds: countOf(hop.reason.wanted), evidence: observed(hop) };
+  return hop?.reason && fact(amountOf(hop.reason.wanted), observed(hop));
 }
 
 export const leaseKeyOf = (node: string): string => `leases.coordination.k8s.io/kube-node-lease/${node}`;
@@ -117,7 +110,7 @@ function waitOf(
 ): View {
   const limit = rule && limitOf(incident, rule, atUs);
   if (rule === undefined || limit === undefined) return {};
-  const { seconds, evidence } = limit;
+  const { value: seconds, evidence } = limit;
   const isHeartbeat = rule === 'heartbeat';
   return {
     controller: { name: t(`replay.node.${isHeartbeat ? 'node-controller' : 'evictor'}.label`) },
@@ -144,7 +137,11 @@ function shotOf<T extends Node | Pod>(
   if (last === undefined || object === undefined) return [];
   const node = (last.key.startsWith('pods/') ? (object as Pod).spec.nodeName : object.metadata.name) ?? '';
   const keys = [...new Set(changes.map(({ key }) => key))];
-  const params = { node, n: keys.length, ...timingOf(last.atUs - incident.action.atUs) };
+  const params = {
+    node: fact(node, versionOf(last)),
+    n: changedCountOf(changes),
+    ...citedTimingOf(incident.action, last.atUs, versionOf(last)),
+  };
   const writes = writesOf(incident, keys, last.atUs).filter(
     ({ key, atUs }) =>
       name === 'replaced' || changes.some((change) => change.key === key && change.atUs === atUs),
@@ -154,7 +151,6 @@ function shotOf<T extends Node | Pod>(
     {
       ...caption(name, why, params),
       atUs: last.atUs + settleInUs,
-      evidence: [changedOf(changes)],
       chapter: tone === 'good' ? 'recovery' : 'detection',
       picture: {
         flows: inTurns(writeFlows(writes, keys, t).slice(0, 3)),
@@ -173,7 +169,7 @@ function silenceShots({ trace, action, endUs, lostNode: node }: Incident): reado
   if (node === undefined || atUs > endUs || readinessOf(record) !== 'True') return [];
   return [
     {
-      ...caption('silence', 'silence', { node }),
+      ...caption('silence', 'silence', { node: citedNodeOf(trace, node, atUs) }),
       atUs,
       chapter: 'impact',
       picture: { records: [`nodes/${node}`, leaseKeyOf(node)] },

@@ -1,6 +1,16 @@
 /** The first step: what has broken, or has been repaired. */
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import {
+  type Caption,
+  countOf,
+  fact,
+  type Fact,
+  factsOf,
+  phrasing,
+  type Variables,
+} from '../../../protocol/cited-text.ts';
+import { observed } from '../../../protocol/evidence.ts';
 import { ANYONE, type Fault, type FaultKind } from '../../../protocol/fault.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -60,17 +70,28 @@ const wasLeader = ({ trace, action, role, fault, isRepair }: Incident): boolean 
   partsWith(trace, role).length > 1 &&
   new Health(trace, action.atUs - 1).leads(fault.part);
 
-export function paramsOf(incident: Incident, t: Translate): Params {
-  const { trace, fault, link, role, count } = incident;
-  const named = (part: PartId) => nameOf(incident, part, t);
+export function variablesOf(incident: Incident, t: Translate): Variables {
+  const { trace, action, fault, link, role } = incident;
+  const hop = 'hop' in fault ? trace.hopById(fault.hop) : undefined;
+  const evidence = observed(hop ?? action);
+  const named = (part: PartId) => fact(nameOf(incident, part, t), evidence);
   return {
-    ...amountsOf(fault),
-    ...(link && { a: named(link.a), b: named(link.b), isOneWay: Number(link.isOneWay) }),
-    name: 'machine' in fault ? fault.machine : 'part' in fault ? named(fault.part) : '',
-    verb: 'hop' in fault ? (trace.hopById(fault.hop)?.verb ?? '') : '',
-    job: t(wasLeader(incident) ? 'replay.fault.wasLeader' : `replay.fault.${role}.job`),
-    n: count,
+    ...factsOf(amountsOf(fault), observed(action)),
+    ...(link && { a: named(link.a), b: named(link.b), isOneWay: link.isOneWay }),
+    ...('machine' in fault && { name: fact(fault.machine, evidence) }),
+    ...('part' in fault && { name: named(fault.part) }),
+    ...(hop && { verb: fact(hop.verb, evidence) }),
+    job: phrasing(t(wasLeader(incident) ? 'replay.fault.wasLeader' : `replay.fault.${role}.job`)),
   };
+}
+
+/** Each fault that begins or ends at an instant has a note of its own. */
+function faultCountOf({ trace, action, isRepair }: Incident): Fact<number> {
+  const notes = trace.notes.filter(
+    ({ code, atUs, params }) =>
+      code === 'root.fault' && atUs === action.atUs && (params['healed'] !== undefined) === isRepair,
+  );
+  return countOf(notes.map((note) => observed(note)));
 }
 
 /** The label of the fault, or of its repair. */
@@ -78,15 +99,15 @@ export function noteOf(incident: Incident, t: Translate): Note {
   const { fault, isRepair } = incident;
   const { tone, repair } = KINDS[fault.kind];
   if (isRepair && repair) return { text: t(`replay.fault.${repair}.label`), tone: 'good' };
-  const text = t(`replay.fault.${fault.kind}.label`, paramsOf(incident, t));
+  const text = t(`replay.fault.${fault.kind}.label`, amountsOf(fault));
   return { text, tone, icon: tone !== 'bad' ? 'warning' : incident.link ? 'cut' : 'fault' };
 }
 
-function captionOf(incident: Incident, t: Translate): Pick<Shot, 'what' | 'why'> {
+function captionOf(incident: Incident, t: Translate): Caption {
   const { fault, isRepair, count, link, role, nodes } = incident;
-  const [{ repair }, params] = [KINDS[fault.kind], paramsOf(incident, t)];
-  if (count > 1)
-    return isRepair ? caption('repairs', 'repairs', params) : caption('faults', 'faults', params);
+  const [{ repair }, params] = [KINDS[fault.kind], variablesOf(incident, t)];
+  const several = isRepair ? 'repairs' : 'faults';
+  if (count > 1) return caption(several, several, { n: faultCountOf(incident) });
   if (isRepair && repair) return caption(repair, repair, params);
   if (fault.kind === 'isolate' && link) return caption('off-network', 'off-network', params);
   if ('machine' in fault && fault.kind !== 'clock-skew' && nodes.length === 0)

@@ -1,4 +1,5 @@
 /** How the control plane reacts to a fault: elections, the load balancer and Leases. */
+import { fact } from '../../../protocol/cited-text.ts';
 import { stateOf } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -10,7 +11,7 @@ import { leaseShots } from './lease-steps.ts';
 import { hopFlows, hopsOf, isUnanswered } from './observed.ts';
 import { nameOf } from './opening.ts';
 import { afterOf, isHindrance, turnOf } from './plane-shots.ts';
-import { type Lane, type Shot, timingOf } from './view.ts';
+import { citedTimingOf, type Lane, type Shot } from './view.ts';
 import { machineOf, partsWith, roleOf } from './roles.ts';
 import { caption } from './texts.ts';
 
@@ -42,13 +43,14 @@ function failoverShots(
     (atUs ?? endUs) - action.atUs,
   ];
   const [old, machine] = [machineOf(trace, endUs, lost), machineOf(trace, endUs, server)];
-  const params = { name: nameOf(incident, client, t), old, machine, ...timingOf(afterInUs) };
   const lane = {
     name: t('replay.fault.clientsOf', { machine: old }),
     before: t('replay.fault.connected'),
     wait: t('replay.fault.timeout.wait'),
   };
   const balancerAt = (us: number) => stateOf(partsWith(trace, 'balancer')[0] ?? '', us);
+  const former = balancerAt(action.atUs - 1);
+  const params = { name: fact(nameOf(incident, client, t), former), old: fact(old, former) };
   const lanes: readonly Lane[] = [
     atUs === undefined
       ? lane
@@ -66,7 +68,6 @@ function failoverShots(
       atUs: us,
       chapter: 'impact',
       picture: { ...view, flows: hopFlows(request, { verb: t('replay.fault.noAnswer'), turn: 0, fate }) },
-      evidence: [balancerAt(us)],
     };
   };
   if (atUs === undefined) {
@@ -78,11 +79,14 @@ function failoverShots(
   return [
     ...(isSilent ? [hungShot('stalled', atUs - Math.round(afterInUs / 3))] : []),
     {
-      ...caption('balanced', isSilent ? 'silent' : 'balanced', params),
+      ...caption('balanced', isSilent ? 'silent' : 'balanced', {
+        name: params.name,
+        machine: fact(machine, balancerAt(atUs)),
+        ...citedTimingOf(action, atUs, balancerAt(atUs)),
+      }),
       atUs: Math.max(afterOf(incident, afterInUs + SECOND_IN_US / 2), first?.atUs ?? 0),
       chapter: 'takeover',
       picture: { ...view, flows, former: [client, lost] },
-      evidence: [balancerAt(atUs)],
       lanes,
     },
   ];

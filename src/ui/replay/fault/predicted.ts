@@ -49,7 +49,7 @@ export function pingProgramOf({ trace }: Story, us: number, node: string): strin
 }
 
 /** The notes of the faults that are active. */
-export const faultNotesAt = ({ trace }: Story, us: number): readonly NoteEvent[] =>
+const faultNotesAt = ({ trace }: Story, us: number): readonly NoteEvent[] =>
   trace.faultsAt(us).flatMap(({ fault, sinceUs }) => {
     const isOwn = ({ code, atUs, params: { fault: kind, part = 'links', healed } }: NoteEvent) =>
       code === 'root.fault' &&

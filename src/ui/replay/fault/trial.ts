@@ -1,4 +1,5 @@
 /** How far a new request would get. Nobody has sent it, so its way is inferred from the faults and the components' states. */
+import { factsOf } from '../../../protocol/cited-text.ts';
 import { type Evidence, observed, stateOf } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
@@ -10,10 +11,10 @@ import { hitsRaft } from './etcd-steps.ts';
 import { etcdWriteFlow, etcdWritesOf } from './etcd-writes.ts';
 import { Health, isPlaneNeed, type Need } from './health.ts';
 import type { Impact } from './impact.ts';
-import { type Incident, isInPlane } from './incident.ts';
+import { citedNodeOf, type Incident, isInPlane } from './incident.ts';
 import { type Latency, latencyOf } from './latency.ts';
 import { inTurns } from './observed.ts';
-import { nameOf, paramsOf, subjectViewOf } from './opening.ts';
+import { amountsOf, nameOf, subjectViewOf, variablesOf } from './opening.ts';
 import {
   afterOf,
   isCut,
@@ -55,13 +56,17 @@ const WATCHERS = {
   policy: { kind: 'NetworkPolicy', agent: 'network-agent' },
 } as const;
 
-function writeCaption(incident: Incident, server: PartId, member: PartId, t: Translate) {
+function writeCaption(incident: Incident, us: number, server: PartId, member: PartId, t: Translate) {
   const { fault, link, isRepair, trace } = incident;
   const isBalanced = partsWith(trace, 'balancer').length > 0 && !link;
   if (isRepair || 'hop' in fault) return caption('store.works', isBalanced ? 'healthy' : 'recovered');
   if (fault.kind === 'restart') return caption('store.works', 'rebuilt');
   if (link && !isFaultyLink(incident, server, member) && incident.role === 'etcd')
-    return caption('unused', 'unused', { name: nameOf(incident, server, t), member });
+    return caption(
+      'unused',
+      'unused',
+      factsOf({ name: nameOf(incident, server, t), member }, stateOf(server, us)),
+    );
   return caption('store.works', isHindrance(incident) ? 'slower' : 'absorbed');
 }
 
@@ -94,7 +99,7 @@ function restartLanes(incident: Incident, t: Translate): readonly Lane[] {
 /** One of the measured Lease renewals. With etcd's members open, it ends at one of them. */
 function measuredShot(incident: Incident, latency: Latency, view: View, t: Translate): Shot {
   const { trace } = incident;
-  const { usual, now, atUs, typical, evidence } = latency;
+  const { usual, now, atUs, typical } = latency;
   const write = etcdWritesOf(incident, atUs).find(({ request }) => request === typical);
   const look = { verb: t('replay.fault.renew'), fate: 'late' } as const;
   const stops = [typical.from, typical.to, recordId(typical.subject)];
@@ -109,7 +114,6 @@ function measuredShot(incident: Incident, latency: Latency, view: View, t: Trans
     atUs,
     chapter: 'impact',
     picture: { ...view, flows, records: [typical.subject], gauge: 'latency' },
-    evidence: [evidence],
   };
 }
 
@@ -135,11 +139,10 @@ function writeShots(incident: Incident, t: Translate): readonly Shot[] {
     evidence: record.evidence,
   };
   const write: Shot = {
-    ...writeCaption(incident, server, member, t),
+    ...writeCaption(incident, atUs, server, member, t),
     atUs,
     chapter: 'impact',
     picture: { open, records: [record], lanes, flows: [flow], gauge: isLate ? 'latency' : undefined },
-    evidence: [stateOf(server, atUs)],
     ...(lanes.length > 0 && { lanes }),
   };
   return [...resent, write];
@@ -222,12 +225,12 @@ function pathOf(incident: Incident, impact: Impact, need: Need, fails: boolean, 
 function clockShot(incident: Incident, { us, node }: Impact, t: Translate): Shot | undefined {
   const isNode = incident.nodes.length > 0;
   if (!isNode && incident.parts.every((part) => roleOf(part) !== 'apiserver')) return undefined;
-  const note = { text: t('replay.fault.offset', paramsOf(incident, t)), tone: 'warning' } as const;
+  const note = { text: t('replay.fault.offset', amountsOf(incident.fault)), tone: 'warning' } as const;
   const command = isNode ? createCommandOf('Pod', node) : CREATE_COMMANDS.ConfigMap;
   const evidence = predicted(incident, us, command);
   const verb = t(`replay.fault.${isNode ? 'report' : 'create'}.would`);
   return {
-    ...caption(isNode ? 'clock.node' : 'clock.plane', 'clock', paramsOf(incident, t)),
+    ...caption(isNode ? 'clock.node' : 'clock.plane', 'clock', variablesOf(incident, t)),
     atUs: us,
     chapter: 'impact',
     picture: {
@@ -249,12 +252,13 @@ const HARMLESS_SHOTS: Partial<Record<Impact['harmless'], typeof clockShot>> = {
 };
 
 function trialShot(incident: Incident, impact: Impact, t: Translate): Shot {
-  const { us, outage, outages, harmless, node } = impact;
+  const { us, outage, outages, harmless } = impact;
   const own = outage ? undefined : HARMLESS_SHOTS[harmless]?.(incident, impact, t);
   if (own) return own;
   const usual = NEEDS[incident.role];
   const { flows = [], ...path } = pathOf(incident, impact, outage?.need ?? usual, outage !== undefined, t);
   const isSlow = harmless === 'slower' && !outage;
+  const node = citedNodeOf(incident.trace, impact.node, us);
   return {
     ...(outage
       ? caption(`${outage.need}.fails`, `${outage.need}.fails`, { node })

@@ -1,7 +1,8 @@
 /** What one step of a fault's story shows. */
-import type { Cited, Evidence } from '../../../protocol/evidence.ts';
+import { type Caption, fact, type Variables } from '../../../protocol/cited-text.ts';
+import { allOf, type Cited, type Evidence, observed } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
-import type { Text } from '../../../protocol/text.ts';
+import type { NoteEvent } from '../../../protocol/trace.ts';
 import type { Direction } from '../../narration/direction.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
@@ -130,14 +131,10 @@ export interface View {
 }
 
 /** One click. It shows the cluster or a form. */
-export interface Shot {
+export interface Shot extends Caption {
   readonly atUs: number;
   readonly chapter: Named<'chapter'>;
-  readonly what: Text;
-  readonly why: Text;
   readonly picture: View | Direction;
-  /** What the caption rests on, beside the action and the picture. */
-  readonly evidence?: readonly Evidence[];
   /** The waits that end with it. The Outcome has all of them. */
   readonly lanes?: readonly Lane[];
 }
@@ -151,4 +148,10 @@ const SOON_IN_US = 50_000;
 export function timingOf(us: number): { readonly after: number; readonly isSoon: number } {
   const step = us < 3 * SECOND_IN_US ? SECOND_IN_US / 10 : SECOND_IN_US;
   return { after: Math.round(us / step) * step, isSoon: Number(us < SOON_IN_US) };
+}
+
+/** The time from the action until `end`, which happened at `endUs`. */
+export function citedTimingOf(action: NoteEvent, endUs: number, end: Evidence): Variables {
+  const { after, isSoon } = timingOf(endUs - action.atUs);
+  return { after: fact(after, allOf(observed(action), end)), isSoon: isSoon === 1 };
 }

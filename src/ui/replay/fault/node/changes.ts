@@ -31,10 +31,10 @@ export const taintOf = (node: Node | undefined): string | undefined =>
 export const isTaintedAt = ({ trace, node }: Site, us: number): boolean =>
   taintOf(trace.objectAt(nodeKeyOf(node), us)?.object as Node | undefined) !== undefined;
 
-/** When the Node first changed in each way. */
-export function nodeChangesOf(site: Site): Readonly<Record<NodeChange, number | undefined>> {
+/** The Node's first change of each kind. */
+export function nodeChangesOf(site: Site): Readonly<Record<NodeChange, Change<Node> | undefined>> {
   const changes = changesOf<Node>(site, 'nodes/').filter(({ key }) => key === nodeKeyOf(site.node));
-  const firstOf = (holds: (node: Node | undefined) => boolean) => matching(changes, holds)[0]?.atUs;
+  const firstOf = (holds: (node: Node | undefined) => boolean) => matching(changes, holds)[0];
   const becomes = (status: string) =>
     firstOf((node) => conditionOf(node?.status, 'Ready')?.status === status);
   return {

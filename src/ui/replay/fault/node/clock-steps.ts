@@ -39,7 +39,7 @@ export function clockSteps(site: Site): readonly Step[] {
   const reportUs = trace
     .objectHistory(nodeKeyOf(node))
     .find(({ atUs }) => atUs > action.atUs && atUs <= endUs)?.atUs;
-  const resetUs = unknown ?? reportUs;
+  const resetUs = unknown?.atUs ?? reportUs;
   const backUs = unknown ? readyUs : reportUs;
   const nextUs = renewals.find((atUs) => atUs > (resetUs ?? endUs) && atUs <= endUs);
   const marked = unknown ? [unknownStep(site, unknown, 'unknown-clock')] : [];

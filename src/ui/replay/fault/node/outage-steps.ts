@@ -1,12 +1,21 @@
 /** A node goes out of service: its heartbeats stop, its runtime is down, or its disk is full. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { NODE_MONITOR_GRACE_IN_US } from '../../../../kube/pods/controller-delays.ts';
+import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
-import type { Evidence } from '../../../../protocol/evidence.ts';
+import { fact } from '../../../../protocol/cited-text.ts';
+import { allOf, type Evidence, observed } from '../../../../protocol/evidence.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { Health } from '../health.ts';
-import { type Change, changedOf, leaseKeyOf, limitOf, silenceInUsOf } from '../node-reactions.ts';
+import {
+  type Change,
+  changedCountOf,
+  leaseKeyOf,
+  limitOf,
+  silenceInUsOf,
+  versionOf,
+} from '../node-reactions.ts';
 import type { Wait } from '../view.ts';
 import { isTaintedAt, nodeChangesOf, podChangesOf, SETTLE_IN_US } from './changes.ts';
 import type { Site } from './site.ts';
@@ -27,11 +36,11 @@ const graceOf = (script: Script, evidence: Evidence, passedInUs = NODE_MONITOR_G
   evidence,
 });
 
-export function unknownStep(site: Site, atUs: number, name: 'unknown' | 'unknown-clock'): Step {
+export function unknownStep(site: Site, change: Change<Node>, name: 'unknown' | 'unknown-clock'): Step {
+  const { atUs } = change;
   const [script, seconds] = [new Script(site), NODE_MONITOR_GRACE_IN_US / SECOND_IN_US];
   const written = [nodeKeyOf(site.node), ...keysOf(site.pods)];
-  const evidence =
-    limitOf(site, 'heartbeat', atUs)?.evidence ?? evidenceAt(site.trace, nodeKeyOf(site.node), atUs);
+  const evidence = limitOf(site, 'heartbeat', atUs)?.evidence ?? versionOf(change);
   return script.step(
     name,
     ['detection', atUs + SETTLE_IN_US],
@@ -44,11 +53,10 @@ export function unknownStep(site: Site, atUs: number, name: 'unknown' | 'unknown
       written,
       controller: { name: script.label('node-controller'), detail: script.label(name) },
       wait: graceOf(script, evidence),
-      evidence: [evidence],
       ...(name === 'unknown' && silenceOf(site, atUs)),
     },
     ['not-ready', 'warning'],
-    { seconds },
+    { seconds: fact(seconds, evidence) },
   );
 }
 
@@ -89,7 +97,6 @@ function replacedSteps(site: Site): readonly Step[] {
     ],
     records: [nodeKeyOf(site.node), ...shown],
     morePods: [...new Set([...keysOf(pods), ...written])].filter((key) => !shown.includes(key)),
-    evidence: [changedOf(replaced)],
     written,
     controller: {
       name: script.label('owner', { kind }),
@@ -98,7 +105,7 @@ function replacedSteps(site: Site): readonly Step[] {
     ...(isAvoided && { scheduler: script.note('avoids', 'warning') }),
   };
   const name = isTwice ? 'twice' : 'replaced';
-  const params = { n: written.length, isAvoided: Number(isAvoided) };
+  const params = { n: changedCountOf(replaced), isAvoided };
   return [script.step(name, ['takeover', atUs], stage, [name, 'warning'], params)];
 }
 
@@ -108,7 +115,7 @@ function evictionSteps(site: Site): readonly Step[] {
   const deletedUs = deleted.at(-1)?.atUs ?? 0;
   const limit = limitOf(site, 'toleration', deletedUs);
   if (limit === undefined) return [];
-  const { seconds, evidence } = limit;
+  const { value: seconds, evidence } = limit;
   const atUs = deletedUs + REACTION_IN_US;
   const wait = {
     label: script.label('toleration', { seconds }),
@@ -125,11 +132,10 @@ function evictionSteps(site: Site): readonly Step[] {
     ],
     records: [nodeKeyOf(site.node), ...keysOf(pods)],
     written: keysOf(deleted),
-    evidence: [changedOf(deleted)],
     controller: { name: script.label('evictor'), detail: script.label('expired') },
     wait,
   };
-  const params = { seconds, n: keysOf(deleted).length, hears: Number(hears) };
+  const params = { seconds: limit, n: changedCountOf(deleted), hears };
   return [
     script.step('deleted', ['detection', atUs], stage, ['deleted', 'warning'], params),
     ...replacedSteps(site),
@@ -177,12 +183,15 @@ export function runtimeSteps(site: Site): readonly Step[] {
   ];
   const calls = [failure, script.call('agent', 'apiserver', 'heartbeat', 'good')];
   const call = trace.hops.find((hop) => hop.atUs > action.atUs && hop.from === agent && hop.to === engine);
-  const calledUs = call && call.atUs < (notReady ?? endUs) ? call.atUs : 0;
+  const calledUs = call && call.atUs < (notReady?.atUs ?? endUs) ? call.atUs : 0;
   const atUs = Math.min(endUs, Math.max(calledUs, action.atUs + RUNTIME_CHECK_IN_US));
   const first = { calls, records: [leaseKeyOf(node), ...records] };
   const steps = [script.step('runtime-fails', ['impact', atUs], first, ['runtime-fails', 'warning'])];
   if (notReady === undefined) return steps;
-  const seconds = Math.round((notReady - action.atUs) / SECOND_IN_US);
+  const seconds = fact(
+    Math.round((notReady.atUs - action.atUs) / SECOND_IN_US),
+    allOf(observed(action), versionOf(notReady)),
+  );
   const stage = {
     calls: [
       failure,
@@ -197,9 +206,15 @@ export function runtimeSteps(site: Site): readonly Step[] {
   };
   return [
     ...steps,
-    script.step('runtime-down', ['detection', notReady + SETTLE_IN_US], stage, ['not-ready', 'warning'], {
-      seconds,
-    }),
+    script.step(
+      'runtime-down',
+      ['detection', notReady.atUs + SETTLE_IN_US],
+      stage,
+      ['not-ready', 'warning'],
+      {
+        seconds,
+      },
+    ),
     ...evictionSteps(site),
   ];
 }
@@ -211,16 +226,14 @@ function rejectionSteps(site: Site, taintedUs = Number.POSITIVE_INFINITY): reado
   const last = rejected.at(-1);
   if (last === undefined) return [];
   const written = keysOf(rejected.slice(-2));
-  const evidence = changedOf(rejected);
   const stage = {
     calls: [script.call('scheduler', 'apiserver', 'bind'), script.call('agent', 'apiserver', 'status')],
     records: [nodeKeyOf(site.node), ...written],
     morePods: keysOf(rejected).filter((key) => !written.includes(key)),
     written,
-    evidence: [evidence],
     finding: script.note('low-disk', 'warning'),
   };
-  const params = { n: evidence.of.length };
+  const params = { n: changedCountOf(rejected) };
   return [script.step('rejected', ['impact', last.atUs], stage, ['pressure', 'warning'], params)];
 }
 
@@ -229,7 +242,7 @@ export function diskSteps(site: Site): readonly Step[] {
   const [own, evictedUs, taintedUs] = [
     nodeKeyOf(site.node),
     evicted.at(-1)?.atUs,
-    pressure && pressure + SETTLE_IN_US,
+    pressure && pressure.atUs + SETTLE_IN_US,
   ];
   const [report, verdict] = [script.call('agent', 'apiserver', 'status'), ['pressure', 'warning'] as const];
   const common = { records: [own, ...keysOf(site.pods)], finding: script.note('low-disk', 'warning') };
@@ -237,7 +250,6 @@ export function diskSteps(site: Site): readonly Step[] {
     ...common,
     calls: [script.call('agent', 'engine', 'stop'), script.call('engine', 'pods', 'kill'), report],
     written: keysOf(evicted),
-    evidence: [changedOf(evicted)],
   };
   const taint = {
     ...common,
@@ -246,7 +258,7 @@ export function diskSteps(site: Site): readonly Step[] {
     controller: { name: script.label('node-controller'), detail: script.label('taints') },
     scheduler: script.note('avoids', 'warning'),
   };
-  const params = { n: eviction.written.length, isEarly: Number((evictedUs ?? 0) < (pressure ?? site.endUs)) };
+  const params = { n: changedCountOf(evicted), isEarly: (evictedUs ?? 0) < (pressure?.atUs ?? site.endUs) };
   return [
     ...(evictedUs ? [script.step('evicted', ['impact', evictedUs], eviction, verdict, params)] : []),
     ...rejectionSteps(site, taintedUs),

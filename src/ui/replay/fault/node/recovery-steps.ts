@@ -2,11 +2,12 @@
 import { isConditionTrue } from '../../../../kube/pods/pod-status.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { phrasing } from '../../../../protocol/cited-text.ts';
 import { allOf, observed } from '../../../../protocol/evidence.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { Health } from '../health.ts';
-import { changedOf, leaseKeyOf } from '../node-reactions.ts';
+import { changedCountOf, leaseKeyOf } from '../node-reactions.ts';
 import { nodeChangesOf, podChangesOf, SETTLE_IN_US } from './changes.ts';
 import type { Site } from './site.ts';
 import { keysOf, nodeKeyOf, Script, type Step } from './stage.ts';
@@ -16,8 +17,8 @@ const PRESSURE_HOLD_IN_SECONDS = 300;
 
 /** When the Node and its Pods are Ready again, and its taints are gone. */
 export function readyUsOf(site: Site): number | undefined {
-  const { ready, untainted = 0 } = nodeChangesOf(site);
-  return ready && Math.max(ready, untainted, podChangesOf(site).resumed.at(-1)?.atUs ?? 0);
+  const { ready, untainted } = nodeChangesOf(site);
+  return ready && Math.max(ready.atUs, untainted?.atUs ?? 0, podChangesOf(site).resumed.at(-1)?.atUs ?? 0);
 }
 
 /** After a new start of either, the kubelet lists the runtime's containers. */
@@ -46,7 +47,7 @@ function listSteps(site: Site, evenIfEmpty: boolean): readonly Step[] {
     ...(role === 'runtime' && 'part' in fault ? [] : [script.call('apiserver', 'agent', 'pods')]),
   ];
   const difference = Math.sign(lists.desired.length - lists.running.length) + 1;
-  const params = { difference, isFresh: Number(calls.length > 1) };
+  const params = { difference: phrasing(difference), isFresh: calls.length > 1 };
   return [
     script.step(
       'lists',
@@ -75,18 +76,13 @@ function podSteps(site: Site): readonly Step[] {
       script.call('agent', 'apiserver', verbs[2]),
     ];
     const [written, verdict] = [keysOf(changes), ['recovered', 'good'] as const];
-    const params = { n: written.length, ran: Number(ran) };
+    const params = { n: changedCountOf(changes), ran };
     return atUs
       ? [
           script.step(
             name,
             ['recovery', atUs],
-            {
-              calls,
-              records: [leaseKeyOf(site.node), ...keysOf(pods)],
-              written,
-              evidence: [changedOf(changes)],
-            },
+            { calls, records: [leaseKeyOf(site.node), ...keysOf(pods)], written },
             verdict,
             params,
           ),

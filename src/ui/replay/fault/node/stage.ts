@@ -1,11 +1,11 @@
 /** What one step of a node's fault shows. */
-import type { Evidence } from '../../../../protocol/evidence.ts';
-import type { Text } from '../../../../protocol/text.ts';
+import { type Caption, fact, valuesOf, type Variables } from '../../../../protocol/cited-text.ts';
+import { observed } from '../../../../protocol/evidence.ts';
 import type { Note, Tone } from '../../../shapes/poses/pose.ts';
 import type { Named as FaultNamed, Params } from '../texts.ts';
 import type { View } from '../view.ts';
 import type { Site } from './site.ts';
-import { type Named, textOf } from './texts.ts';
+import { caption, type Named } from './texts.ts';
 
 /** `first` and `last` are Pods on the two other nodes that are drawn. */
 export type End =
@@ -41,8 +41,6 @@ export interface Stage
   readonly predictions?: readonly Prediction[];
   /** What would become of a new object on the node. */
   readonly trial?: Note;
-  /** What the caption rests on, beside the action and the picture. */
-  readonly evidence?: readonly Evidence[];
   /** The keys of the records in etcd. */
   readonly records: readonly string[];
   readonly scheduler?: Note;
@@ -56,11 +54,9 @@ export interface Stage
   readonly podNote?: Note;
 }
 
-export interface Step {
+export interface Step extends Caption {
   readonly atUs: number;
   readonly chapter: FaultNamed<'chapter'>;
-  readonly what: Text;
-  readonly why: Text;
   readonly stage: Stage;
   /** Its verdict, if the story ends with it. */
   readonly verdict?: Note;
@@ -95,17 +91,16 @@ export class Script {
     [chapter, atUs]: readonly [Step['chapter'], number],
     stage: Stage,
     [verdict, tone]: readonly [Named<'verdict'>, Tone],
-    given: Params = {},
+    given: Variables = {},
   ): Step {
     const { node, action, t } = this.#site;
-    const params = { node, after: atUs - action.atUs, ...given };
+    const variables = { node: fact(node, observed(action)), ...given };
     return {
       atUs,
       chapter,
-      what: textOf(name, 'what', params),
-      why: textOf(name, 'why', params),
+      ...caption(name, variables),
       stage,
-      verdict: { text: t(`replay.node.${verdict}.verdict`, params), tone },
+      verdict: { text: t(`replay.node.${verdict}.verdict`, valuesOf(variables)), tone },
     };
   }
 }

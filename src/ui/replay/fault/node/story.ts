@@ -1,4 +1,5 @@
 /** The steps of a fault on a worker node or the Pod network. The last one carries the verdict. */
+import { citedText } from '../../../../protocol/cited-text.ts';
 import { observed } from '../../../../protocol/evidence.ts';
 import { isOnLink } from '../../../../protocol/fault.ts';
 import type { Note } from '../../../shapes/poses/pose.ts';
@@ -14,7 +15,7 @@ import { diskSteps, runtimeSteps, silenceOf, silenceSteps } from './outage-steps
 import { recoverySteps, slowSteps } from './recovery-steps.ts';
 import { type Site, trialKindOf } from './site.ts';
 import { nodeKeyOf, Script, type Stage, type Step } from './stage.ts';
-import { type Named, textOf } from './texts.ts';
+import type { Named } from './texts.ts';
 import { isSlowing, networkSteps, podSteps, recordsOf, rulesSteps } from './traffic-steps.ts';
 
 const USUAL_IN_US = 30 * SECOND_IN_US;
@@ -57,12 +58,12 @@ function meterOf(site: Site, us: number): Meter | undefined {
   const tripsOf = (fromUs: number, toUs: number) =>
     renewalsOf(trace, fromUs, toUs).filter(({ request }) => isOnLink(fault, request.from, request.to));
   const latency = compareTrips(tripsOf(action.atUs - USUAL_IN_US, action.atUs), tripsOf(action.atUs, us));
-  if (latency && latency.now > latency.usual) {
+  if (latency && latency.now.value > latency.usual.value) {
     const { usual, now } = latency;
     return {
       title: script.label('round-trip'),
-      usual: timeOf(usual),
-      now: timeOf(now),
+      usual: timeOf(usual.value),
+      now: timeOf(now.value),
       evidence: latency.evidence,
     };
   }
@@ -93,7 +94,6 @@ function viewOf(site: Site, stage: Stage, us: number, mark: Note | undefined): V
   const {
     calls: _calls,
     predictions: _predictions,
-    evidence: _evidence,
     trial,
     mark: own = mark,
     records,
@@ -140,7 +140,7 @@ export function nodeShots(site: Site): readonly Shot[] {
       atUs: action.atUs,
       chapter,
       what,
-      why: own ? textOf(own, 'why', {}) : why,
+      why: own ? citedText(`replay.node.${own}.why`) : why,
       stage: {
         records: recordsOf(site),
         ...(site.lostNode !== undefined && silenceOf(site, action.atUs)),
@@ -154,6 +154,6 @@ export function nodeShots(site: Site): readonly Shot[] {
     const kept = isMarked || (site.link && !isRepair) ? mark : undefined;
     const view = viewOf(site, stage, step.atUs, kept);
     const picture = verdict && i === steps.length - 1 ? { ...view, verdict } : view;
-    return { ...step, picture, evidence: stage.evidence ?? [] };
+    return { ...step, picture };
   });
 }

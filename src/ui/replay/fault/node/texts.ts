@@ -1,8 +1,7 @@
-import type { Text } from '../../../../protocol/text.ts';
+import { type Caption, citedCaption, type Variables } from '../../../../protocol/cited-text.ts';
 import en from '../../../kit/i18n/en/replay-node.json';
 import zhCN from '../../../kit/i18n/zh-CN/replay-node.json';
 import { registerCaptions } from '../../../story/texts.ts';
-import type { Params } from '../texts.ts';
 
 registerCaptions(en, zhCN);
 
@@ -11,8 +10,5 @@ export type Named<
   Code = keyof typeof en,
 > = Code extends `replay.node.${infer Name}.${Suffix}` ? Name : never;
 
-export const textOf = <Suffix extends 'what' | 'why'>(
-  name: Named<Suffix>,
-  suffix: Suffix,
-  params: Params,
-): Text => ({ code: `replay.node.${name}.${suffix}`, params });
+export const caption = (name: Named<'what'> & Named<'why'>, variables: Variables): Caption =>
+  citedCaption(`replay.node.${name}.what`, `replay.node.${name}.why`, variables);

@@ -1,12 +1,15 @@
 /** Faults that packets meet: in a Pod's process, in the Service rules, or between nodes. */
+import { fact, type Fact, phrasing, type Variables } from '../../../../protocol/cited-text.ts';
+import { observed } from '../../../../protocol/evidence.ts';
 import { ANYONE } from '../../../../protocol/fault.ts';
 import type { Tone } from '../../../shapes/poses/pose.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { Health } from '../health.ts';
+import { citedNodeOf } from '../incident.ts';
 import { changesOf } from '../node-reactions.ts';
 import { noteOf } from '../opening.ts';
 import { nodeOf } from '../roles.ts';
-import type { Params } from '../texts.ts';
 import { leaseKeyOf } from '../node-reactions.ts';
 import { podChangesOf } from './changes.ts';
 import { listResponseOf } from './flows.ts';
@@ -57,7 +60,7 @@ export function recordsOf({
 }
 
 export function networkSteps(site: Site): readonly Step[] {
-  const { action, endUs, peers, isRepair, fault, node } = site;
+  const { trace, action, endUs, peers, isRepair, fault, node } = site;
   const [script, tone, records] = [new Script(site), toneOf(site), recordsOf(site)];
   const verb = tone === 'bad' ? 'dropped' : fault.kind === 'loss' ? 'resent' : 'late';
   const shown = peers.slice(0, 2);
@@ -69,7 +72,10 @@ export function networkSteps(site: Site): readonly Step[] {
   });
   const predictions =
     shown.length > 1 ? [...packets, script.would('first', 'last', 'arrive', 'good')] : packets;
-  const params = { peer: peers[0] ?? '', spared: shown.filter((peer) => !isHit(site, peer)).length };
+  const params = {
+    peer: citedNodeOf(trace, peers[0] ?? '', action.atUs),
+    spared: shown.some((peer) => !isHit(site, peer)),
+  };
   if (isRepair)
     return [
       script.step(
@@ -97,13 +103,17 @@ export function networkSteps(site: Site): readonly Step[] {
 }
 
 export function rulesSteps(site: Site): readonly Step[] {
-  const { action, endUs, agent, service, fault, isRepair } = site;
+  const { trace, action, endUs, agent, service, fault, isRepair } = site;
   const [script, records, kind] = [new Script(site), recordsOf(site), trialKindOf(site)];
   const predictions = [
     script.would('pods', 'engine', 'send'),
     script.would('engine', 'last', 'forward', 'good'),
   ];
-  const params = { kind, name: agent.split('/')[0] ?? '', service: service?.name ?? '' };
+  const params = {
+    kind: phrasing(kind),
+    name: fact(agent.split('/')[0] ?? '', observed(action)),
+    ...(service && { service: fact(service.name, evidenceAt(trace, service.key, action.atUs - 1)) }),
+  };
   const flows = service
     ? [
         script.step(
@@ -136,7 +146,7 @@ export function rulesSteps(site: Site): readonly Step[] {
 }
 
 /** What would become of a new Service or NetworkPolicy. */
-function newRuleStep(site: Site, params: Params): Step {
+function newRuleStep(site: Site, params: Variables): Step {
   const { trace, endUs, agent, link, engine } = site;
   const script = new Script(site);
   const records = recordsOf(site);
@@ -175,8 +185,8 @@ function requestStep(site: Site, atUs: number): Step {
     script.would('caller', 'pods', own, tone),
   ];
   const params = {
-    use: script.label(use === 'metrics' ? use : `${use}s`),
-    others: service ? Number(hasOthers) : 2,
+    use: phrasing(script.label(use === 'metrics' ? use : `${use}s`)),
+    others: phrasing(service ? Number(hasOthers) : 2),
   };
   const stage = { predictions, records: recordsOf(site) };
   if (tone === 'good')
@@ -192,6 +202,9 @@ function probeOf(site: Site, name: 'readiness' | 'liveness'): Partial<Stage> {
   return { finding: new Script(site).note(name, 'bad'), failures: probe?.failureThreshold };
 }
 
+const sinceActionOf = ({ action }: Site, us: number): Fact<number> =>
+  fact(us - action.atUs, observed(action));
+
 function unreadyStep(site: Site, changeUs: number): Step {
   const [script, records, { service }] = [new Script(site), recordsOf(site), site];
   const [atUs, exited] = [changeUs + ENDPOINTS_IN_US, hasExited(site)];
@@ -206,7 +219,7 @@ function unreadyStep(site: Site, changeUs: number): Step {
     ...(service && { controller: { name: script.label('owner', { kind: 'EndpointSlice' }) } }),
     ...(exited ? { mark: noteOf(site, site.t) } : probeOf(site, 'readiness')),
   };
-  const params = { exited: Number(exited), served: Number(service !== undefined) };
+  const params = { after: sinceActionOf(site, atUs), exited, served: service !== undefined };
   return script.step('unready', ['detection', atUs], stage, ['unready', 'warning'], params);
 }
 
@@ -225,7 +238,8 @@ function restartStep(site: Site, atUs: number): Step {
     ...(exited ? { finding: script.note('policy', 'plain', { policy }) } : probeOf(site, 'liveness')),
   };
   return script.step('pod-restarted', ['recovery', atUs], stage, ['pod-restarted', 'good'], {
-    exited: Number(exited),
+    after: sinceActionOf(site, atUs),
+    exited,
   });
 }
 
@@ -269,6 +283,6 @@ function unseenStep(site: Site): Step {
     ['detection', site.endUs],
     stage,
     [isSlowing(site) ? 'slower' : 'hung', 'warning'],
-    { probes: Number(probe !== undefined), isReadiness: Number(readiness !== undefined) },
+    { probes: probe !== undefined, isReadiness: readiness !== undefined },
   );
 }
