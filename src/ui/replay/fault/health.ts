@@ -131,7 +131,11 @@ export class Health {
     const hasContainer = detail
       ? detail.containers.some((one) => `pods/${one.pod}` === key && one.state === 'Running')
       : pod.status?.containerStatuses?.some(({ state }) => state?.running) === true;
-    return hasContainer && !this.isDead(key, pod);
+    // The runtime's account has only names, so they go to the Pod on this node that has the name now.
+    const current = (this.#trace.objectAt(key, this.#us)?.object as Pod | undefined) ?? pod;
+    const isReplaced =
+      current.metadata.uid !== pod.metadata.uid && current.spec.nodeName === pod.spec.nodeName;
+    return hasContainer && !isReplaced && !this.isDead(key, pod);
   }
 
   outages(nodes: readonly string[]): readonly Outage[] {

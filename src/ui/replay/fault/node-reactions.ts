@@ -14,6 +14,7 @@ import { citedNodeOf, type Focus, type Incident } from './incident.ts';
 import { inTurns, writeFlows, writesOf } from './observed.ts';
 import { podKeyOf } from './roles.ts';
 import { caption, type Named } from './texts.ts';
+import type { Uids } from './versions.ts';
 import { citedTimingOf, type Shot, shotAbout, type View } from './view.ts';
 
 const HEARTBEAT_IN_US = 10 * SECOND_IN_US;
@@ -77,6 +78,10 @@ export const matching = <T>(changes: readonly Change<T>[], holds: Rule<T>['holds
 export const versionOf = ({ key, before, after }: Change<Node | Pod>): Evidence =>
   after ? stored(key, after) : before ? deleted(key, before) : absent(key);
 
+/** For each key, the object of its last change. */
+export const changedUidsOf = (changes: readonly Change<Node | Pod>[]): Uids =>
+  new Map(changes.map(({ key, before, after }) => [key, (after ?? before)?.metadata.uid]));
+
 /** The number of objects that some changes have written. */
 export function changedCountOf(changes: readonly Change<Node | Pod>[]): Fact<number> {
   const byUid = new Map(changes.map((change) => [(change.after ?? change.before)?.metadata.uid, change]));
@@ -136,13 +141,14 @@ function shotOf<T extends Node | Pod>(
   const object: Node | Pod | undefined = last?.after ?? last?.before;
   if (last === undefined || object === undefined) return [];
   const node = (last.key.startsWith('pods/') ? (object as Pod).spec.nodeName : object.metadata.name) ?? '';
-  const keys = [...new Set(changes.map(({ key }) => key))];
+  const uids = changedUidsOf(changes);
+  const keys = [...uids.keys()];
   const params = {
     node: fact(node, versionOf(last)),
     n: changedCountOf(changes),
     ...citedTimingOf(incident.action, last.atUs, versionOf(last)),
   };
-  const writes = writesOf(incident, keys, last.atUs).filter(
+  const writes = writesOf(incident, keys, last.atUs, uids).filter(
     ({ key, atUs }) =>
       name === 'replaced' || changes.some((change) => change.key === key && change.atUs === atUs),
   );
@@ -155,6 +161,7 @@ function shotOf<T extends Node | Pod>(
       picture: {
         flows: inTurns(writeFlows(writes, keys, t).slice(0, 3)),
         records: [...new Set([`nodes/${node}`, ...keys])],
+        uids,
         written: keys,
         ...waitOf(incident, waitsFor, node, last.atUs, t),
       },

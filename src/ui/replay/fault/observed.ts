@@ -12,6 +12,7 @@ import { CLIENTS, isHandshake } from '../../trace/traffic/traffic-log.ts';
 import type { Focus } from './incident.ts';
 import './node/texts.ts';
 import { podKeyOf, roleOf } from './roles.ts';
+import { type Uids, versionAt } from './versions.ts';
 import type { Flow } from './view.ts';
 
 export type WriteVerb =
@@ -49,11 +50,14 @@ export function writesOf(
   { trace, action }: Pick<Focus, 'trace' | 'action'>,
   keys: readonly string[],
   untilUs: number,
+  uids?: Uids,
 ): readonly ObservedWrite[] {
+  const isMeant = (key: string, us: number) =>
+    !uids?.has(key) || versionAt(trace, key, us, undefined)?.object.metadata.uid === uids.get(key);
   const events = [...new Set(keys)].flatMap((key) =>
     trace
       .objectHistory(key)
-      .filter(({ atUs }) => atUs > action.atUs && atUs <= untilUs)
+      .filter(({ atUs }) => atUs > action.atUs && atUs <= untilUs && isMeant(key, atUs))
       .flatMap(({ atUs }) => trace.eventsBetween(atUs - 1, atUs))
       .filter((event): event is ObjectEvent => event.kind === 'object' && event.key === key),
   );

@@ -8,6 +8,7 @@ import type { Note } from '../../shapes/poses/pose.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import type { Outage } from './health.ts';
 import type { Named } from './texts.ts';
+import type { Uids } from './versions.ts';
 
 /** From the top of the picture to its bottom. */
 export const TIERS = ['etcd', 'apiserver', 'controllers', 'scheduler'] as const;
@@ -103,6 +104,7 @@ export interface View {
   readonly records?: readonly (string | LeaseRecord | TrialRecord)[];
   /** The keys of further Pods that the step is about. */
   readonly morePods?: readonly string[];
+  readonly uids?: Uids;
   /** The keys that the step changes. */
   readonly written?: readonly string[];
   /** By part, or by the key of a node or a Pod. They replace the states that these have. */

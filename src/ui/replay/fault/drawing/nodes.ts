@@ -2,6 +2,7 @@
 import { isPodReady } from '../../../../kube/pods/pod-status.ts';
 import { appOf, isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { type Cited, stored } from '../../../../protocol/evidence.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import {
   isKubeletUnreachable,
@@ -37,6 +38,7 @@ import { linesBox } from '../../parts/lines-box.ts';
 import { type Entry, isAggregated, podsAt } from '../node/site.ts';
 import { isNewPod, neverRuns, podNameOf, wasSound } from '../pods.ts';
 import { nodeOf, podKeyOf, roleOf, shortNameOf } from '../roles.ts';
+import { versionAt } from '../versions.ts';
 import { NETWORK, NEW_POD, SERVICE, USERS } from '../view.ts';
 import { type Context, WORK_CUE } from './context.ts';
 import { listsBox, probesBox, rulesBox } from './mechanisms.ts';
@@ -45,26 +47,33 @@ import { cardPaint, faultNote, troubleOf } from './states.ts';
 const processOf = ({ parts }: Context, key: string): PartId | undefined =>
   parts.find((part) => podKeyOf(part) === key);
 
-/** The story's own Pods, whose containers may outlive their records. Elsewhere, those that it names come first. */
-function podsOn(context: Context, node: string): readonly Entry[] {
-  const { trace, us, site, cluster, health, written = [], visited } = context;
-  if (site?.node === node)
-    return (
-      site.pods
-        .map(({ key, object }) => ({ key, object: cluster.index.get<Pod>(key) ?? object }))
-        // Another Pod may have taken over its name.
-        .filter(({ object }) => object.spec.nodeName === node)
-        .filter(
-          ({ key, object }) => cluster.index.get(key) ?? (written.includes(key) || health.runs(key, object)),
-        )
-    );
+type CitedPod = Entry & Cited;
+
+/** The story's own Pods, whose containers may outlive their records. */
+function sitePodsOf({ trace, us, site, health, uids, written = [] }: Context): readonly CitedPod[] {
+  return (site?.pods ?? []).flatMap(({ key, object: { metadata } }) => {
+    const version = versionAt(trace, key, us, metadata.uid);
+    if (version === undefined || uids?.get(key) !== metadata.uid) return [];
+    const object = version.object as Pod;
+    const isShown = !version.isGone || written.includes(key) || health.runs(key, object);
+    return isShown ? { key, object, evidence: version.evidence } : [];
+  });
+}
+
+/** Those that the story names come first. A picture has only one Pod of each name. */
+function podsOn(context: Context, node: string): readonly CitedPod[] {
+  const { trace, us, site, visited } = context;
+  const own = sitePodsOf(context);
+  if (site?.node === node) return own;
   const isNamed = ({ key }: Entry) => visited.has(podId(key)) || processOf(context, key) !== undefined;
   const rankOf = (entry: Entry) =>
     Number(isNamed(entry)) * 2 + Number(isNewPod(context, entry.key, entry.object));
   return podsAt(trace, us)
     .filter((entry) => entry.object.spec.nodeName === node && !neverRuns(trace, entry))
+    .filter((entry) => own.every(({ key }) => key !== entry.key))
     .filter((entry) => isNamed(entry) || (!isSystemObject(entry.object) && wasSound(context, entry.key)))
-    .toSorted((a, b) => rankOf(b) - rankOf(a));
+    .toSorted((a, b) => rankOf(b) - rankOf(a))
+    .map((entry) => ({ ...entry, evidence: stored(entry.key, entry.object) }));
 }
 
 function podNoteOf(context: Context, key: string): Note | undefined {
@@ -95,7 +104,7 @@ const podNameBox = (pod: Pod, look: PodLook, size: number, width: number): Box =
       : clipped(appOf(pod).name, size, width, podInk(look), true),
   );
 
-function openPod(context: Context, entry: Entry, width: number): Box {
+function openPod(context: Context, entry: CitedPod, width: number): Box {
   const { scale, t, fold } = context;
   const look = lookOf(context, entry);
   const note = podNoteOf(context, entry.key);
@@ -113,17 +122,17 @@ function openPod(context: Context, entry: Entry, width: number): Box {
   const name = podNameBox(entry.object, look, size, width - (isLine ? status.width + 16 : 8));
   return closedPod(
     entry.key,
-    { ...look, evidence: evidenceAt(context.trace, entry.key, context.us) },
+    { ...look, evidence: entry.evidence },
     options,
     isLine ? row({ gap: 8 }, name, status) : centred({ gap: 1 }, name, status),
   );
 }
 
-function openTray(context: Context, pods: readonly Entry[], width: number): Box {
-  const { trace, us, scale, trial, site, t } = context;
+function openTray(context: Context, pods: readonly CitedPod[], width: number): Box {
+  const { scale, trial, site, t } = context;
   const unborn = site?.subject === 'node' && trial;
   const shown = pods.slice(0, (width < scale.label * 25 ? 2 : 3) - Number(Boolean(unborn)));
-  const hidden = pods.slice(shown.length).map(({ key }) => ({ evidence: evidenceAt(trace, key, us) }));
+  const hidden = pods.slice(shown.length);
   const more = hidden.length > 0 && centred({}, countWord('+', hidden, scale.label));
   const each =
     (width - 8 - (more ? more.width + 4 : 0)) / Math.max(1, shown.length + Number(Boolean(unborn))) - 4;

@@ -13,6 +13,7 @@ import { clusterAt } from '../../parts/places.ts';
 import { Health } from '../health.ts';
 import { shownNodesOf } from '../incident.ts';
 import { cardOf, nodeOf, partsWith, roleOf } from '../roles.ts';
+import { versionAt } from '../versions.ts';
 import { type Flow, NETWORK, NEW_POD, SERVICE, TIERS, USERS, type View } from '../view.ts';
 import { BALANCER, clientPlace, componentPlace, hasReplicaCards } from './components.ts';
 import type { Context, FaultSubject } from './context.ts';
@@ -26,13 +27,12 @@ const RECORD = recordId('');
 const POD = podId('');
 
 /** A stop's own box, and the place that stands in for it while that is folded. */
-function endOf({ trace }: Context, stop: string): End {
+function endOf({ trace, us, uids }: Context, stop: string): End {
   if (stop.startsWith(RECORD)) return [stop, 'etcd'];
   if ([USERS, SERVICE, NETWORK, NEW_POD].includes(stop)) return [stop];
   if (!stop.startsWith(POD)) return [partId(stop), cardOf(stop)];
-  const pod = trace.objectHistory(stop.slice(POD.length)).findLast(({ object }) => object)?.object as
-    | Pod
-    | undefined;
+  const key = stop.slice(POD.length);
+  const pod = versionAt(trace, key, us, uids?.get(key))?.object as Pod | undefined;
   return [stop, nodeId(pod?.spec.nodeName ?? '')];
 }
 

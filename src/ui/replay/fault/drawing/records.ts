@@ -11,12 +11,12 @@ import { bold, code, inkOf, QUIET, TONES, word } from '../../../shapes/basics.ts
 import { wrappedNote } from '../../../shapes/card.ts';
 import type { Note } from '../../../shapes/poses/pose.ts';
 import { recordId, recordPaint } from '../../../shapes/things/record.ts';
-import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { sheetsBox } from '../../parts/places.ts';
 import { clockOf, renewTimeOf, taintOf } from '../node/changes.ts';
 import { servicesAt } from '../node/site.ts';
 import { podNameOf, restartsOf } from '../pods.ts';
+import { versionAt } from '../versions.ts';
 import type { TrialRecord } from '../view.ts';
 import { type Context, WORK_CUE } from './context.ts';
 import { leaseBox } from './lease-card.ts';
@@ -167,23 +167,22 @@ function paperBox({ scale }: Context, paper: Paper, width: number, isRow: boolea
 }
 
 function paperOf(context: Context, key: string): readonly Paper[] {
-  const { trace, us, cluster, t, written = [] } = context;
-  const now = trace.objectAt(key, us)?.object as KubeObject | undefined;
-  const last = trace.objectHistory(key).findLast((version) => version.atUs <= us && version.object);
-  const object = now ?? (written.includes(key) ? (last?.object as KubeObject | undefined) : undefined);
-  if (!object) return [];
+  const { trace, us, cluster, t, uids, written = [] } = context;
+  const version = versionAt(trace, key, us, uids?.get(key));
+  if (version === undefined || (version.isGone && !written.includes(key))) return [];
+  const { object, isGone, evidence } = version;
   const name =
     object.kind === 'Pod' ? podNameOf(object) : (object.metadata.name ?? '').replace(/^v\w+\./, '');
   return [
     {
       id: recordId(key),
-      evidence: evidenceAt(trace, key, us),
+      evidence,
       kind: object.kind ?? '',
       name: object.metadata.labels?.['kubernetes.io/service-name'] ?? name,
       colour: object.kind === 'Pod' ? cluster.colourOf(object) : TONES.plain,
-      notes: now ? notesOf(context, key, now) : [{ text: t('replay.node.gone.label'), tone: 'plain' }],
+      notes: isGone ? [{ text: t('replay.node.gone.label'), tone: 'plain' }] : notesOf(context, key, object),
       isWritten: written.includes(key),
-      isGone: !now,
+      isGone,
     },
   ];
 }
@@ -216,8 +215,9 @@ function storeBox({ cluster, scale, t }: Context, width: number): Box {
   );
 }
 
-function moreBox({ trace, us, t, scale, morePods = [] }: Context, hidden: readonly Paper[]): Child {
-  const more = [...hidden, ...morePods.map((key) => ({ evidence: evidenceAt(trace, key, us) }))];
+function moreBox(context: Context, hidden: readonly Paper[]): Child {
+  const { t, scale, morePods = [] } = context;
+  const more = [...hidden, ...morePods.flatMap((key) => paperOf(context, key))];
   const text = t('replay.fault.moreRecords', { n: more.length });
   return more.length > 0 && { ...word(text, scale.label, 'var(--t2)'), evidence: counted(more) };
 }

@@ -178,7 +178,7 @@ function observedFlows(site: Site, call: Call, stage: Stage, us: number): readon
   if (to !== 'apiserver' || fate === 'lost') return hopFlows(hopOf(site, call, stage, us), { verb, fate });
   const own = stage.records.filter((key) => name === 'heartbeat' || stage.written?.includes(key) !== false);
   const keys = from === 'peers' ? [leaseKeyOf(site.peers[0] ?? '')] : own;
-  const writes = writesOf(site, keys, us).filter(
+  const writes = writesOf(site, keys, us, stage.uids).filter(
     (write) => WRITES[name]?.includes(write.verb) === true && isSentBy(site, from, write.request),
   );
   return writeFlows(writes, keys, site.t).map((flow) => ({ ...flow, fate }));

@@ -11,6 +11,7 @@ import { Health } from '../health.ts';
 import {
   type Change,
   changedCountOf,
+  changedUidsOf,
   leaseKeyOf,
   limitOf,
   silenceInUsOf,
@@ -97,6 +98,7 @@ function replacedSteps(site: Site): readonly Step[] {
     ],
     records: [nodeKeyOf(site.node), ...shown],
     morePods: [...new Set([...keysOf(pods), ...written])].filter((key) => !shown.includes(key)),
+    uids: changedUidsOf(replaced),
     written,
     controller: {
       name: script.label('owner', { kind }),
@@ -230,6 +232,7 @@ function rejectionSteps(site: Site, taintedUs = Number.POSITIVE_INFINITY): reado
     calls: [script.call('scheduler', 'apiserver', 'bind'), script.call('agent', 'apiserver', 'status')],
     records: [nodeKeyOf(site.node), ...written],
     morePods: keysOf(rejected).filter((key) => !written.includes(key)),
+    uids: changedUidsOf(rejected),
     written,
     finding: script.note('low-disk', 'warning'),
   };

@@ -1,15 +1,15 @@
 /** A kubelet or a runtime is back, or is only slow. */
 import { isConditionTrue } from '../../../../kube/pods/pod-status.ts';
 import type { Node } from '../../../../kube/types/node.ts';
-import type { Pod } from '../../../../kube/types/pod.ts';
 import { phrasing } from '../../../../protocol/cited-text.ts';
 import { allOf, observed } from '../../../../protocol/evidence.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { Health } from '../health.ts';
 import { changedCountOf, leaseKeyOf } from '../node-reactions.ts';
+import { versionAt } from '../versions.ts';
 import { nodeChangesOf, podChangesOf, SETTLE_IN_US } from './changes.ts';
-import type { Site } from './site.ts';
+import type { Entry, Site } from './site.ts';
 import { keysOf, nodeKeyOf, Script, type Step } from './stage.ts';
 
 /** A kubelet keeps reporting a pressure for this long after it has ended. */
@@ -35,10 +35,12 @@ function listSteps(site: Site, evenIfEmpty: boolean): readonly Step[] {
   )?.dueAtUs;
   if (!isListing || atUs === undefined || atUs > endUs) return [];
   const health = new Health(trace, atUs);
-  const isWanted = (key: string) =>
-    (trace.objectAt(key, atUs)?.object as Pod | undefined)?.metadata.deletionTimestamp === undefined;
+  const isWanted = ({ key, object }: Entry) => {
+    const version = versionAt(trace, key, atUs, object.metadata.uid);
+    return version?.isGone === false && version.object.metadata.deletionTimestamp === undefined;
+  };
   const lists = {
-    desired: keysOf(pods).filter(isWanted),
+    desired: keysOf(pods.filter(isWanted)),
     running: keysOf(pods.filter(({ key, object }) => health.runs(key, object))),
   };
   if (lists.desired.length + lists.running.length === 0 && !evenIfEmpty) return [];

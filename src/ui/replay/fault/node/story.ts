@@ -103,13 +103,19 @@ function viewOf(site: Site, stage: Stage, us: number, mark: Note | undefined): V
     podNote,
     ...rest
   } = stage;
+  // A name stands for the Pod that had it when the fault began, unless the step is about a later one.
+  const uids = new Map([
+    ...pods.map(({ key, object }) => [key, object.metadata.uid] as const),
+    ...(stage.uids ?? []),
+  ]);
   const meter = meterOf(site, us);
   const marked = 'part' in fault ? fault.part : nodeKeyOf(node);
   const notes = (...entries: readonly (readonly [string, Note | undefined | false])[]) =>
     new Map(entries.flatMap(([key, note]) => (note ? [[key, note] as const] : [])));
   return {
     ...rest,
-    flows: flowsOf(site, stage, us),
+    uids,
+    flows: flowsOf(site, { ...stage, uids }, us),
     records: [...records, ...(trial ? [trialRecordOf(site, us)] : [])],
     ...(trial && { trial: { ...trial, evidence: trialEvidenceOf(site, us) } }),
     marks: notes([marked, !link && own], [pods[0]?.key ?? '', podNote]),
