@@ -26,10 +26,10 @@ function contextOf(event: TraceEvent, { history }: Picture): readonly TraceEvent
   ];
 }
 
-/** A fault's note names the fault, whose settings the run keeps beside it. */
+/** A fault's note names the fault, whose settings the run keeps beside it. A caption puts an offset's sign in words. */
 const faultsOf = (event: TraceEvent, { history: { record } }: Picture): readonly unknown[] =>
   event.kind === 'note' && event.code === 'root.fault'
-    ? [record.faultsAt(event.atUs - 1), record.faultsAt(event.atUs)]
+    ? [record.faultsAt(event.atUs - 1), record.faultsAt(event.atUs), Math.abs(Number(event.params['offset']))]
     : [];
 
 function contentsOf(source: Evidence, picture: Picture): readonly unknown[] {
