@@ -188,8 +188,9 @@ function daemonCard(context: Context, part: PartId, width: number): Box {
           ? 'kernel'
           : 'proxy';
   const paint = isOff ? blockLook({ state: 'off' }, INK).paint : cardPaint(trouble);
+  const target = { kind: 'part', id: part, label: `${shortNameOf(part)} (${nodeOf(part)})` } as const;
   return centred(
-    { id: partId(part), width, grow: 1, gap: 3, padding: [scale.gap, 5], paint },
+    { id: partId(part), target, width, grow: 1, gap: 3, padding: [scale.gap, 5], paint },
     panelTitle(symbol, shortNameOf(part), width < scale.subject * 8 ? scale.label : scale.subject, {
       hasIcon: !isNarrow,
       lettersMax: 14,
