@@ -92,6 +92,17 @@ export interface Meter extends Cited {
 /** `cause` is the first of a view's meters, and `latency` the last. */
 export type Gauge = 'cause' | 'latency' | 'messages' | 'clocks' | 'disk';
 
+/** The kubelet's two lists, by the keys of their Pods. */
+export interface Lists {
+  readonly desired: readonly string[];
+  readonly running: readonly string[];
+  /** When it made them. It may have acted on them by the step's instant. */
+  readonly atUs: number;
+}
+
+export const areEqual = ({ desired, running }: Lists): boolean =>
+  desired.length === running.length && desired.every((key) => running.includes(key));
+
 export interface View {
   /** They show their replicas, from the story's first step to its last. */
   readonly open?: readonly Tier[];
@@ -119,8 +130,7 @@ export interface View {
   readonly wait?: Wait | undefined;
   /** How many probes have failed in a row. */
   readonly failures?: number | undefined;
-  /** The kubelet's two lists, by the keys of their Pods. */
-  readonly lists?: { readonly desired: readonly string[]; readonly running: readonly string[] };
+  readonly lists?: Lists;
   /** What would become of a new object on the open node. */
   readonly trial?: Note & Cited;
   readonly lanes?: readonly Lane[];

@@ -20,6 +20,7 @@ import { blockLook } from '../../../shapes/things/pod.ts';
 import { sheetSurface } from '../../../shapes/things/record.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { servicesAt, type Site, trialKindOf } from '../node/site.ts';
+import { areEqual } from '../view.ts';
 import { type Context, WORK_CUE } from './context.ts';
 
 const CELLS_MAX = 2;
@@ -27,7 +28,7 @@ const PROBES_MAX = 6;
 
 /** A sheet for each Pod that the API assigns to the node, and a block for each that the runtime runs. */
 export function listsBox(context: Context): Child {
-  const { trace, us, lists, site, cluster, t, scale, isNarrow } = context;
+  const { trace, lists, site, cluster, t, scale, isNarrow } = context;
   if (lists === undefined || site === undefined) return undefined;
   const { label, subject } = scale;
   const side = (name: 'desired' | 'running') => {
@@ -39,10 +40,10 @@ export function listsBox(context: Context): Child {
           name === 'desired' ? sheetSurface(colour, 0.3) : blockLook({ state: 'ready' }, colour).paint;
         return row({ width: subject * 0.7, height: subject, paint });
       });
-    const desired = lists.desired.map((key) => ({ evidence: evidenceAt(trace, key, us) }));
+    const desired = lists.desired.map((key) => ({ evidence: evidenceAt(trace, key, lists.atUs) }));
     return column(
       {
-        evidence: name === 'desired' ? counted(desired) : stateOf(site.engine, us),
+        evidence: name === 'desired' ? counted(desired) : stateOf(site.engine, lists.atUs),
         align: 'centre',
         gap: 2,
       },
@@ -50,7 +51,7 @@ export function listsBox(context: Context): Child {
       word(t(`replay.node.${name}.label`), label, 'var(--t2)'),
     );
   };
-  const isEqual = lists.desired.length === lists.running.length;
+  const isEqual = areEqual(lists);
   const sign = bold(isEqual ? '=' : '≠', subject * 1.4, TONES[isEqual ? 'good' : 'bad']);
   return row({ gap: 4 }, side('desired'), { ...sign, cue: WORK_CUE }, side('running'));
 }

@@ -87,11 +87,12 @@ function podNoteOf(context: Context, key: string): Note | undefined {
 }
 
 function lookOf(context: Context, { key, object }: Entry): PodLook {
-  const { cluster, health, trace, us } = context;
+  const { cluster, health, trace, us, lists } = context;
   const colour = cluster.colourOf(object);
   const fault = partFaultOn(trace, us, processOf(context, key) ?? '');
+  const runs = lists?.running.includes(key) === true || health.runs(key, object);
   // A process that hangs still exists.
-  if (health.runs(key, object) || fault === 'pause' || fault === 'isolate') return { colour, state: 'ready' };
+  if (runs || fault === 'pause' || fault === 'isolate') return { colour, state: 'ready' };
   if (object.status?.phase === 'Pending' && !health.isDead(key, object)) return { colour, state: 'starting' };
   return { colour, state: podNoteOf(context, key)?.tone === 'bad' ? 'failing' : 'off' };
 }

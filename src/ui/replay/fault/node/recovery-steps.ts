@@ -1,6 +1,7 @@
 /** A kubelet or a runtime is back, or is only slow. */
-import { isConditionTrue } from '../../../../kube/pods/pod-status.ts';
+import { isConditionTrue, isPodActive } from '../../../../kube/pods/pod-status.ts';
 import type { Node } from '../../../../kube/types/node.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
 import { phrasing } from '../../../../protocol/cited-text.ts';
 import { allOf, observed } from '../../../../protocol/evidence.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
@@ -8,6 +9,7 @@ import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { Health } from '../health.ts';
 import { changedCountOf, leaseKeyOf } from '../node-reactions.ts';
 import { versionAt } from '../versions.ts';
+import { areEqual } from '../view.ts';
 import { nodeChangesOf, podChangesOf, SETTLE_IN_US } from './changes.ts';
 import type { Entry, Site } from './site.ts';
 import { keysOf, nodeKeyOf, Script, type Step } from './stage.ts';
@@ -37,18 +39,19 @@ function listSteps(site: Site, evenIfEmpty: boolean): readonly Step[] {
   const health = new Health(trace, atUs);
   const isWanted = ({ key, object }: Entry) => {
     const version = versionAt(trace, key, atUs, object.metadata.uid);
-    return version?.isGone === false && version.object.metadata.deletionTimestamp === undefined;
+    return version?.isGone === false && isPodActive(version.object as Pod);
   };
   const lists = {
     desired: keysOf(pods.filter(isWanted)),
     running: keysOf(pods.filter(({ key, object }) => health.runs(key, object))),
+    atUs,
   };
   if (lists.desired.length + lists.running.length === 0 && !evenIfEmpty) return [];
   const calls = [
     script.call('engine', 'agent', 'containers'),
     ...(role === 'runtime' && 'part' in fault ? [] : [script.call('apiserver', 'agent', 'pods')]),
   ];
-  const difference = Math.sign(lists.desired.length - lists.running.length) + 1;
+  const difference = areEqual(lists) ? 1 : lists.desired.length > lists.running.length ? 2 : 0;
   const params = { difference: phrasing(difference), isFresh: calls.length > 1 };
   return [
     script.step(
