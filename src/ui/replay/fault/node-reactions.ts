@@ -1,4 +1,5 @@
 /** What a fault does to Nodes and Pods, read from their records. */
+import { controllerOf } from '../../../kube/api/owner-references.ts';
 import { conditionOf, isConditionTrue, isPodReady, isRejected } from '../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Node } from '../../../kube/types/node.ts';
@@ -92,12 +93,20 @@ export function changedCountOf(changes: readonly Change<Node | Pod>[]): Fact<num
 export function limitOf(
   { trace, action }: Focus,
   rule: 'heartbeat' | 'toleration',
-  atUs: number,
+  { key, atUs }: Change<unknown>,
 ): Fact<number> | undefined {
   const hop = trace.hops.findLast(
-    (one) => one.reason?.rule === rule && one.atUs > action.atUs && one.atUs <= atUs,
+    (one) =>
+      one.reason?.rule === rule && one.reason.subject === key && one.atUs > action.atUs && one.atUs <= atUs,
   );
   return hop?.reason && fact(amountOf(hop.reason.wanted), observed(hop));
+}
+
+/** The deletions that a toleration has caused, if it is as long as that of the last one. */
+export function evictionsIn(focus: Focus, deletions: readonly Change<Pod>[]): readonly Change<Pod>[] {
+  const limits = deletions.map((change) => limitOf(focus, 'toleration', change)?.value);
+  const last = limits.findLast((seconds) => seconds !== undefined);
+  return deletions.filter((_, i) => last !== undefined && limits[i] === last);
 }
 
 export const leaseKeyOf = (node: string): string => `leases.coordination.k8s.io/kube-node-lease/${node}`;
@@ -110,10 +119,10 @@ function waitOf(
   incident: Incident,
   rule: Rule<Node>['waitsFor'],
   node: string,
-  atUs: number,
+  change: Change<unknown>,
   t: Translate,
 ): View {
-  const limit = rule && limitOf(incident, rule, atUs);
+  const limit = rule && limitOf(incident, rule, change);
   if (rule === undefined || limit === undefined) return {};
   const { value: seconds, evidence } = limit;
   const isHeartbeat = rule === 'heartbeat';
@@ -125,7 +134,7 @@ function waitOf(
       evidence,
       result: t(`replay.fault.${rule}.wait`),
       ...(isHeartbeat &&
-        incident.fault.kind !== 'clock-skew' && { passedInUs: silenceInUsOf(incident, node, atUs) }),
+        incident.fault.kind !== 'clock-skew' && { passedInUs: silenceInUsOf(incident, node, change.atUs) }),
     },
   };
 }
@@ -163,7 +172,7 @@ function shotOf<T extends Node | Pod>(
         records: [...new Set([`nodes/${node}`, ...keys])],
         uids,
         written: keys,
-        ...waitOf(incident, waitsFor, node, last.atUs, t),
+        ...waitOf(incident, waitsFor, node, last, t),
       },
     },
   ];
@@ -183,6 +192,14 @@ function silenceShots({ trace, action, endUs, lostNode: node }: Incident): reado
     },
   ];
 }
+
+/** For a caption that names one node. */
+function onLastNode(changes: readonly Change<Pod>[]): readonly Change<Pod>[] {
+  const node = changes.at(-1)?.before?.spec.nodeName;
+  return changes.filter(({ before }) => before?.spec.nodeName === node);
+}
+
+const ownerUidOf = (pod: Pod | undefined): string | undefined => pod && controllerOf(pod)?.uid;
 
 function podShots(incident: Incident, t: Translate): readonly Shot[] {
   const { nodes, parts, isRepair, lostNode } = incident;
@@ -210,11 +227,19 @@ function podShots(incident: Incident, t: Translate): readonly Shot[] {
   const isNew = ({ key, after }: Change<Pod>) => after !== undefined && isNewPod(incident, key, after);
   // A clock that is set back makes the node's Pods unready for a moment.
   const resumes = isRepair || incident.fault.kind === 'clock-skew';
-  const replaced = evicted.length + deleted.length > 0 ? ready.filter(isNew) : [];
+  const owners = [...evicted, ...deleted].flatMap(({ before }) => ownerUidOf(before) ?? []);
+  const replaced = ready
+    .filter((change) => isNew(change) && !here.includes(change))
+    .filter(({ after }) => owners.includes(ownerUidOf(after) ?? ''));
   return [
-    ...shotOf(incident, { name: 'evicted', tone: 'bad', settleInUs: SETTLE_IN_US }, evicted, t),
-    ...shotOf(incident, { name: 'deleted', tone: 'bad', waitsFor: 'toleration' }, deleted, t),
-    ...shotOf(incident, { name: 'rejected', tone: 'bad' }, matching(here, isRejected), t),
+    ...shotOf(incident, { name: 'evicted', tone: 'bad', settleInUs: SETTLE_IN_US }, onLastNode(evicted), t),
+    ...shotOf(
+      incident,
+      { name: 'deleted', tone: 'bad', waitsFor: 'toleration' },
+      onLastNode(evictionsIn(incident, deleted)),
+      t,
+    ),
+    ...shotOf(incident, { name: 'rejected', tone: 'bad' }, onLastNode(matching(here, isRejected)), t),
     ...shotOf(incident, { name: 'restarted', tone: 'good', settleInUs: SETTLE_IN_US }, restarted, t),
     ...shotOf(incident, { name: 'removed', tone: 'plain' }, removed, t),
     ...shotOf(incident, { name: 'unready', tone: 'warning' }, unready.slice(0, 1), t),

@@ -125,8 +125,8 @@ export interface View {
   /** Whether each member of etcd has the step's entry. */
   readonly entries?: ReadonlyMap<PartId, Note>;
   readonly hasTimers?: boolean;
-  /** The controller that acts. A wait is drawn inside it. */
-  readonly controller?: { readonly name: string; readonly note?: Note; readonly detail?: string };
+  /** The controller that acts, without a name if several do. A wait is drawn inside it. */
+  readonly controller?: { readonly name: string | undefined; readonly note?: Note; readonly detail?: string };
   readonly wait?: Wait | undefined;
   /** How many probes have failed in a row. */
   readonly failures?: number | undefined;

@@ -12,6 +12,7 @@ import {
   type Change,
   changedCountOf,
   changedUidsOf,
+  evictionsIn,
   leaseKeyOf,
   limitOf,
   silenceInUsOf,
@@ -41,7 +42,7 @@ export function unknownStep(site: Site, change: Change<Node>, name: 'unknown' | 
   const { atUs } = change;
   const [script, seconds] = [new Script(site), NODE_MONITOR_GRACE_IN_US / SECOND_IN_US];
   const written = [nodeKeyOf(site.node), ...keysOf(site.pods)];
-  const evidence = limitOf(site, 'heartbeat', atUs)?.evidence ?? versionOf(change);
+  const evidence = limitOf(site, 'heartbeat', change)?.evidence ?? versionOf(change);
   return script.step(
     name,
     ['detection', atUs + SETTLE_IN_US],
@@ -89,7 +90,9 @@ function replacedSteps(site: Site): readonly Step[] {
   }
   const shown = [...new Set([...keysOf(old), ...(successors.size > 0 ? successors : written.slice(0, 2))])];
   const isAvoided = replaced.every((change) => isTaintedAt(site, boundUsOf(site, change)));
-  const kind = replaced[0]?.after?.metadata.ownerReferences?.[0]?.kind ?? '';
+  const [kind = '', otherKind] = new Set(
+    replaced.map(({ after }) => after?.metadata.ownerReferences?.[0]?.kind),
+  );
   const stage = {
     calls: [
       script.call('controllers', 'apiserver', 'create'),
@@ -101,7 +104,7 @@ function replacedSteps(site: Site): readonly Step[] {
     uids: changedUidsOf(replaced),
     written,
     controller: {
-      name: script.label('owner', { kind }),
+      name: otherKind === undefined ? script.label('owner', { kind }) : undefined,
       note: script.note('replaces', 'plain', { n: written.length }),
     },
     ...(isAvoided && { scheduler: script.note('avoids', 'warning') }),
@@ -113,12 +116,13 @@ function replacedSteps(site: Site): readonly Step[] {
 
 function evictionSteps(site: Site): readonly Step[] {
   const { trace, agent, pods } = site;
-  const [script, { deleted }] = [new Script(site), podChangesOf(site)];
-  const deletedUs = deleted.at(-1)?.atUs ?? 0;
-  const limit = limitOf(site, 'toleration', deletedUs);
-  if (limit === undefined) return [];
+  const script = new Script(site);
+  const deleted = evictionsIn(site, podChangesOf(site).deleted);
+  const last = deleted.at(-1);
+  const limit = last && limitOf(site, 'toleration', last);
+  if (last === undefined || limit === undefined) return [];
   const { value: seconds, evidence } = limit;
-  const atUs = deletedUs + REACTION_IN_US;
+  const atUs = last.atUs + REACTION_IN_US;
   const wait = {
     label: script.label('toleration', { seconds }),
     inUs: seconds * SECOND_IN_US,

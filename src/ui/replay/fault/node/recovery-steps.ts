@@ -81,7 +81,8 @@ function podSteps(site: Site): readonly Step[] {
       script.call('agent', 'apiserver', verbs[2]),
     ];
     const [written, verdict] = [keysOf(changes), ['recovered', 'good'] as const];
-    const params = { n: changedCountOf(changes), ran };
+    const isEvicted = changes.every(({ before }) => isConditionTrue(before?.status, 'DisruptionTarget'));
+    const params = { n: changedCountOf(changes), ran, isEvicted };
     return atUs
       ? [
           script.step(
