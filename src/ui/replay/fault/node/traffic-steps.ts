@@ -1,13 +1,14 @@
 /** Faults that packets meet: in a Pod's process, in the Service rules, or between nodes. */
-import { fact, type Fact, phrasing, type Variables } from '../../../../protocol/cited-text.ts';
-import { observed } from '../../../../protocol/evidence.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { fact, phrasing, type Variables } from '../../../../protocol/cited-text.ts';
+import { allOf, observed } from '../../../../protocol/evidence.ts';
 import { ANYONE } from '../../../../protocol/fault.ts';
 import type { Tone } from '../../../shapes/poses/pose.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { Health } from '../health.ts';
 import { citedNodeOf } from '../incident.ts';
-import { changesOf } from '../node-reactions.ts';
+import { type Change, changesOf, versionOf } from '../node-reactions.ts';
 import { noteOf } from '../opening.ts';
 import { nodeOf } from '../roles.ts';
 import { leaseKeyOf } from '../node-reactions.ts';
@@ -202,12 +203,9 @@ function probeOf(site: Site, name: 'readiness' | 'liveness'): Partial<Stage> {
   return { finding: new Script(site).note(name, 'bad'), failures: probe?.failureThreshold };
 }
 
-const sinceActionOf = ({ action }: Site, us: number): Fact<number> =>
-  fact(us - action.atUs, observed(action));
-
-function unreadyStep(site: Site, changeUs: number): Step {
+function unreadyStep(site: Site, change: Change<Pod>): Step {
   const [script, records, { service }] = [new Script(site), recordsOf(site), site];
-  const [atUs, exited] = [changeUs + ENDPOINTS_IN_US, hasExited(site)];
+  const [atUs, exited] = [change.atUs + ENDPOINTS_IN_US, hasExited(site)];
   const stage = {
     calls: [
       exited ? script.call('engine', 'agent', 'exited') : script.call('agent', 'pods', 'probe', 'bad'),
@@ -219,7 +217,8 @@ function unreadyStep(site: Site, changeUs: number): Step {
     ...(service && { controller: { name: script.label('owner', { kind: 'EndpointSlice' }) } }),
     ...(exited ? { mark: noteOf(site, site.t) } : probeOf(site, 'readiness')),
   };
-  const params = { after: sinceActionOf(site, atUs), exited, served: service !== undefined };
+  const after = fact(change.atUs - site.action.atUs, allOf(observed(site.action), versionOf(change)));
+  const params = { after, exited, served: service !== undefined };
   return script.step('unready', ['detection', atUs], stage, ['unready', 'warning'], params);
 }
 
@@ -238,7 +237,7 @@ function restartStep(site: Site, atUs: number): Step {
     ...(exited ? { finding: script.note('policy', 'plain', { policy }) } : probeOf(site, 'liveness')),
   };
   return script.step('pod-restarted', ['recovery', atUs], stage, ['pod-restarted', 'good'], {
-    after: sinceActionOf(site, atUs),
+    after: fact(atUs - site.action.atUs, observed(site.action)),
     exited,
   });
 }
@@ -246,7 +245,8 @@ function restartStep(site: Site, atUs: number): Step {
 export function podSteps(site: Site): readonly Step[] {
   const { action, endUs, isRepair } = site;
   const { unready, restarted, resumed } = podChangesOf(site);
-  const [unreadyUs, restartUs] = [unready[0]?.atUs, restarted[0]?.atUs];
+  const [marked] = unready;
+  const restartUs = restarted[0]?.atUs;
   // An aggregated API becomes available a little later than its Pod.
   const availableUs = changesOf(site, 'apiservices.').find(
     ({ key, atUs }) => atUs > (restartUs ?? endUs) && recordsOf(site).includes(key),
@@ -255,7 +255,7 @@ export function podSteps(site: Site): readonly Step[] {
     Math.max(action.atUs, restartUs ?? 0, resumed[0]?.atUs ?? 0, availableUs ?? 0) + ENDPOINTS_IN_US;
   if (isRepair) return [restartUs ? restartStep(site, backUs) : requestStep(site, backUs)];
   const steps = [
-    ...(unreadyUs && unreadyUs < (restartUs ?? endUs) ? [unreadyStep(site, unreadyUs)] : []),
+    ...(marked && marked.atUs < (restartUs ?? endUs) ? [unreadyStep(site, marked)] : []),
     ...(restartUs ? [restartStep(site, backUs)] : []),
   ];
   return [
