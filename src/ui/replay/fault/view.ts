@@ -164,6 +164,8 @@ export function timingOf(us: number): { readonly after: number; readonly isSoon:
 
 /** The time from the action until `end`, which happened at `endUs`. */
 export function citedTimingOf(action: NoteEvent, endUs: number, end: Evidence): Variables {
-  const { after, isSoon } = timingOf(endUs - action.atUs);
-  return { after: fact(after, allOf(observed(action), end)), isSoon: isSoon === 1 };
+  const inUs = endUs - action.atUs;
+  const { after, isSoon } = timingOf(inUs);
+  // A sentence without a form for "at once" would say "0 µs".
+  return { after: fact(isSoon ? inUs : after, allOf(observed(action), end)), isSoon: isSoon === 1 };
 }
