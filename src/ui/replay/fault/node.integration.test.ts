@@ -177,3 +177,25 @@ test('replacements that are placed before the taint are not said to avoid it', (
   expect(replaced?.standUs).toBeLessThan(pressure?.standUs ?? 0);
   expect(replaced && en.say(replaced.why)).toMatch(/picks a node for it/);
 });
+
+test('an evicted Pod is not drawn as its replacement of the same name', () => {
+  const harness = openStoryHarness(42, 'standard');
+  const labels = '{app: db}';
+  const template = `{metadata: {labels: ${labels}}, spec: {containers: [{name: db, image: "nginx:1.27"}]}}`;
+  const spec = `{replicas: 6, podManagementPolicy: Parallel, selector: {matchLabels: ${labels}}, template: ${template}}`;
+  perform(
+    harness,
+    `echo '{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: ${spec}}' | kubectl create -f -`,
+  );
+  const { trace } = harness;
+  const uids = podsAt(trace, trace.frontierUs).map(({ object }) => object.metadata.uid);
+  const steps = actionStory(trace, perform(harness, 'disk-full node-1'), en).filter(isDrawnStep);
+  const cards = steps
+    .filter(({ what }) => what.code === 'replay.node.evicted.what')
+    .flatMap(({ draw }) => drawingFrameOf(draw, AREAS.wide, true).items)
+    .flatMap(({ id, evidence }) =>
+      id.startsWith('record:pods/') && evidence?.kind === 'object' ? evidence : [],
+    );
+  expect(cards.some(({ isDeleted }) => isDeleted)).toBe(true);
+  expect(cards.filter(({ uid }) => !uids.includes(uid))).toEqual([]);
+});
