@@ -41,10 +41,13 @@ function contentsOf(source: Evidence, picture: Picture): readonly unknown[] {
   return source.kind === 'object' ? [source.key, history.version(source)?.object] : [source];
 }
 
+/** The load balancer lists its servers by their IDs. */
+const isPartId = (value: unknown): boolean => typeof value === 'string' && /^[\w-]+\/[\w.-]+$/.test(value);
+
 const textOf = (evidence: Evidence, picture: Picture): string =>
   JSON.stringify(
     sourcesOf(evidence).map((source) => contentsOf(source, picture)),
-    (key, value: unknown) => (NOISE.test(key) ? undefined : value),
+    (key, value: unknown) => (NOISE.test(key) && !isPartId(value) ? undefined : value),
   );
 
 /** A sentence that is built from several facts may have several counts. */
