@@ -41,7 +41,7 @@ export const valuesOf = (variables: Variables): NonNullable<Text['params']> =>
   Object.fromEntries(
     Object.entries(variables).map(([name, one]) => [
       name,
-      typeof one === 'object' ? one.value : typeof one === 'boolean' ? Number(one) : one,
+      typeof one === 'object' ? one.value : Number(one),
     ]),
   );
 

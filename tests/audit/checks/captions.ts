@@ -1,6 +1,7 @@
 /** Each name and number in a caption occurs in what its variable cites, or is a count or a duration of that. */
 import type { Evidence } from '../../../src/protocol/evidence.ts';
 import type { TraceEvent } from '../../../src/protocol/trace.ts';
+import type { EtcdDetail } from '../../../src/protocol/view-state.ts';
 import { objectsIn, sourcesOf } from './history.ts';
 import type { Problem } from './input.ts';
 import { type Check, occursIn, type Picture } from './picture.ts';
@@ -25,10 +26,10 @@ function contextOf(event: TraceEvent, { history }: Picture): readonly TraceEvent
   ];
 }
 
-/** A fault's note names the fault, whose settings the run keeps beside it. */
+/** A fault's note names the fault, whose settings the run keeps beside it. A caption puts an offset's sign in words. */
 const faultsOf = (event: TraceEvent, { history: { record } }: Picture): readonly unknown[] =>
   event.kind === 'note' && event.code === 'root.fault'
-    ? [record.faultsAt(event.atUs - 1), record.faultsAt(event.atUs)]
+    ? [record.faultsAt(event.atUs - 1), record.faultsAt(event.atUs), Math.abs(Number(event.params['offset']))]
     : [];
 
 function contentsOf(source: Evidence, picture: Picture): readonly unknown[] {
@@ -40,10 +41,13 @@ function contentsOf(source: Evidence, picture: Picture): readonly unknown[] {
   return source.kind === 'object' ? [source.key, history.version(source)?.object] : [source];
 }
 
+/** The load balancer lists its servers by their IDs. */
+const isPartId = (value: unknown): boolean => typeof value === 'string' && /^[\w-]+\/[\w.-]+$/.test(value);
+
 const textOf = (evidence: Evidence, picture: Picture): string =>
   JSON.stringify(
     sourcesOf(evidence).map((source) => contentsOf(source, picture)),
-    (key, value: unknown) => (NOISE.test(key) ? undefined : value),
+    (key, value: unknown) => (NOISE.test(key) && !isPartId(value) ? undefined : value),
   );
 
 /** A sentence that is built from several facts may have several counts. */
@@ -101,11 +105,26 @@ function podTallyOf(evidence: Evidence, { history }: Picture): number {
   }, 0);
 }
 
+/** If it cites only members of etcd: their majority, and how far the last one's log is behind the first one's. */
+function raftNumbersIn(evidence: Evidence, { history: { record }, frame }: Picture): readonly number[] {
+  const sources = sourcesOf(evidence);
+  const members = sources.filter((one) => one.kind === 'state').filter(({ part }) => /etcd-\d+$/.test(part));
+  if (members.length < 2 || members.length < sources.length) return [];
+  const logs = members.map(({ part, atUs = frame.atUs }) => {
+    const state = record.viewStateAt(part, atUs) as { readonly detail?: EtcdDetail } | undefined;
+    return state?.detail;
+  });
+  // A member that has stopped keeps only what was on its disk.
+  const ends = [logs.at(-1)?.lastIndex, logs.at(-1)?.onDiskIndex];
+  return [Math.floor(members.length / 2) + 1, ...ends.map((end = 0) => (logs[0]?.lastIndex ?? 0) - end)];
+}
+
 function hasNumber(text: string, evidence: Evidence, picture: Picture): boolean {
   const value = Number(text);
   if (evidence.kind === 'count') return evidence.of.length === value;
   if (countsIn(evidence).includes(value)) return true;
   if (evidence.kind === 'all' && value > 0 && podTallyOf(evidence, picture) === value) return true;
+  if (raftNumbersIn(evidence, picture).includes(value)) return true;
   // CPUs are stored in thousandths, durations in microseconds, and percentages as shares.
   const stored = [value, value / 100, value * 1000, value * 1_000_000].map((one) =>
     String(Math.round(one * 1000) / 1000),

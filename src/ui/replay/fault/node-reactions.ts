@@ -1,27 +1,22 @@
 /** What a fault does to Nodes and Pods, read from their records. */
+import { controllerOf } from '../../../kube/api/owner-references.ts';
 import { conditionOf, isConditionTrue, isPodReady, isRejected } from '../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Tone } from '../../shapes/poses/pose.ts';
-import {
-  absent,
-  type Cited,
-  counted,
-  deleted,
-  observed,
-  type Several,
-  stored,
-} from '../../../protocol/evidence.ts';
-import { countOf } from '../../../protocol/reason.ts';
+import { countOf, fact, type Fact } from '../../../protocol/cited-text.ts';
+import { absent, deleted, type Evidence, observed, stored } from '../../../protocol/evidence.ts';
+import { countOf as amountOf } from '../../../protocol/reason.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { isNewPod, restartsOf, wasSound } from './pods.ts';
-import type { Focus, Incident } from './incident.ts';
+import { citedNodeOf, type Focus, type Incident } from './incident.ts';
 import { inTurns, writeFlows, writesOf } from './observed.ts';
 import { podKeyOf } from './roles.ts';
 import { caption, type Named } from './texts.ts';
-import { type Shot, shotAbout, timingOf, type View } from './view.ts';
+import type { Uids } from './versions.ts';
+import { citedTimingOf, type Shot, shotAbout, type View } from './view.ts';
 
 const HEARTBEAT_IN_US = 10 * SECOND_IN_US;
 /** By then, controllers have reacted to a status with taints and endpoints. */
@@ -80,26 +75,38 @@ export function changesOf<T>({ trace, action, endUs }: Incident, prefix: string)
 export const matching = <T>(changes: readonly Change<T>[], holds: Rule<T>['holds']): readonly Change<T>[] =>
   changes.filter(({ before, after }) => holds(after) && !holds(before));
 
-/** The versions that some changes have written, one for each object. */
-export function changedOf(changes: readonly Change<Node | Pod>[]): Several {
+/** The version that a change has written. */
+export const versionOf = ({ key, before, after }: Change<Node | Pod>): Evidence =>
+  after ? stored(key, after) : before ? deleted(key, before) : absent(key);
+
+/** For each key, the object of its last change. */
+export const changedUidsOf = (changes: readonly Change<Node | Pod>[]): Uids =>
+  new Map(changes.map(({ key, before, after }) => [key, (after ?? before)?.metadata.uid]));
+
+/** The number of objects that some changes have written. */
+export function changedCountOf(changes: readonly Change<Node | Pod>[]): Fact<number> {
   const byUid = new Map(changes.map((change) => [(change.after ?? change.before)?.metadata.uid, change]));
-  return counted(
-    [...byUid.values()].map(({ key, before, after }) => ({
-      evidence: after ? stored(key, after) : before ? deleted(key, before) : absent(key),
-    })),
-  );
+  return countOf([...byUid.values()].map(versionOf));
 }
 
-/** The limit in the Reason that the controller recorded with its write. */
+/** The limit in seconds, from the Reason that the controller recorded with its write. */
 export function limitOf(
   { trace, action }: Focus,
   rule: 'heartbeat' | 'toleration',
-  atUs: number,
-): (Cited & { readonly seconds: number }) | undefined {
+  { key, atUs }: Change<unknown>,
+): Fact<number> | undefined {
   const hop = trace.hops.findLast(
-    (one) => one.reason?.rule === rule && one.atUs > action.atUs && one.atUs <= atUs,
+    (one) =>
+      one.reason?.rule === rule && one.reason.subject === key && one.atUs > action.atUs && one.atUs <= atUs,
   );
-  return hop?.reason && { seconds: countOf(hop.reason.wanted), evidence: observed(hop) };
+  return hop?.reason && fact(amountOf(hop.reason.wanted), observed(hop));
+}
+
+/** The deletions that a toleration has caused, if it is as long as that of the last one. */
+export function evictionsIn(focus: Focus, deletions: readonly Change<Pod>[]): readonly Change<Pod>[] {
+  const limits = deletions.map((change) => limitOf(focus, 'toleration', change)?.value);
+  const last = limits.findLast((seconds) => seconds !== undefined);
+  return deletions.filter((_, i) => last !== undefined && limits[i] === last);
 }
 
 export const leaseKeyOf = (node: string): string => `leases.coordination.k8s.io/kube-node-lease/${node}`;
@@ -112,12 +119,12 @@ function waitOf(
   incident: Incident,
   rule: Rule<Node>['waitsFor'],
   node: string,
-  atUs: number,
+  change: Change<unknown>,
   t: Translate,
 ): View {
-  const limit = rule && limitOf(incident, rule, atUs);
+  const limit = rule && limitOf(incident, rule, change);
   if (rule === undefined || limit === undefined) return {};
-  const { seconds, evidence } = limit;
+  const { value: seconds, evidence } = limit;
   const isHeartbeat = rule === 'heartbeat';
   return {
     controller: { name: t(`replay.node.${isHeartbeat ? 'node-controller' : 'evictor'}.label`) },
@@ -127,7 +134,7 @@ function waitOf(
       evidence,
       result: t(`replay.fault.${rule}.wait`),
       ...(isHeartbeat &&
-        incident.fault.kind !== 'clock-skew' && { passedInUs: silenceInUsOf(incident, node, atUs) }),
+        incident.fault.kind !== 'clock-skew' && { passedInUs: silenceInUsOf(incident, node, change.atUs) }),
     },
   };
 }
@@ -143,9 +150,14 @@ function shotOf<T extends Node | Pod>(
   const object: Node | Pod | undefined = last?.after ?? last?.before;
   if (last === undefined || object === undefined) return [];
   const node = (last.key.startsWith('pods/') ? (object as Pod).spec.nodeName : object.metadata.name) ?? '';
-  const keys = [...new Set(changes.map(({ key }) => key))];
-  const params = { node, n: keys.length, ...timingOf(last.atUs - incident.action.atUs) };
-  const writes = writesOf(incident, keys, last.atUs).filter(
+  const uids = changedUidsOf(changes);
+  const keys = [...uids.keys()];
+  const params = {
+    node: fact(node, versionOf(last)),
+    n: changedCountOf(changes),
+    ...citedTimingOf(incident.action, last.atUs, versionOf(last)),
+  };
+  const writes = writesOf(incident, keys, last.atUs, uids).filter(
     ({ key, atUs }) =>
       name === 'replaced' || changes.some((change) => change.key === key && change.atUs === atUs),
   );
@@ -154,13 +166,13 @@ function shotOf<T extends Node | Pod>(
     {
       ...caption(name, why, params),
       atUs: last.atUs + settleInUs,
-      evidence: [changedOf(changes)],
       chapter: tone === 'good' ? 'recovery' : 'detection',
       picture: {
         flows: inTurns(writeFlows(writes, keys, t).slice(0, 3)),
         records: [...new Set([`nodes/${node}`, ...keys])],
+        uids,
         written: keys,
-        ...waitOf(incident, waitsFor, node, last.atUs, t),
+        ...waitOf(incident, waitsFor, node, last, t),
       },
     },
   ];
@@ -173,13 +185,21 @@ function silenceShots({ trace, action, endUs, lostNode: node }: Incident): reado
   if (node === undefined || atUs > endUs || readinessOf(record) !== 'True') return [];
   return [
     {
-      ...caption('silence', 'silence', { node }),
+      ...caption('silence', 'silence', { node: citedNodeOf(trace, node, atUs) }),
       atUs,
       chapter: 'impact',
       picture: { records: [`nodes/${node}`, leaseKeyOf(node)] },
     },
   ];
 }
+
+/** For a caption that names one node. */
+function onLastNode(changes: readonly Change<Pod>[]): readonly Change<Pod>[] {
+  const node = changes.at(-1)?.before?.spec.nodeName;
+  return changes.filter(({ before }) => before?.spec.nodeName === node);
+}
+
+const ownerUidOf = (pod: Pod | undefined): string | undefined => pod && controllerOf(pod)?.uid;
 
 function podShots(incident: Incident, t: Translate): readonly Shot[] {
   const { nodes, parts, isRepair, lostNode } = incident;
@@ -207,11 +227,19 @@ function podShots(incident: Incident, t: Translate): readonly Shot[] {
   const isNew = ({ key, after }: Change<Pod>) => after !== undefined && isNewPod(incident, key, after);
   // A clock that is set back makes the node's Pods unready for a moment.
   const resumes = isRepair || incident.fault.kind === 'clock-skew';
-  const replaced = evicted.length + deleted.length > 0 ? ready.filter(isNew) : [];
+  const owners = [...evicted, ...deleted].flatMap(({ before }) => ownerUidOf(before) ?? []);
+  const replaced = ready
+    .filter((change) => isNew(change) && !here.includes(change))
+    .filter(({ after }) => owners.includes(ownerUidOf(after) ?? ''));
   return [
-    ...shotOf(incident, { name: 'evicted', tone: 'bad', settleInUs: SETTLE_IN_US }, evicted, t),
-    ...shotOf(incident, { name: 'deleted', tone: 'bad', waitsFor: 'toleration' }, deleted, t),
-    ...shotOf(incident, { name: 'rejected', tone: 'bad' }, matching(here, isRejected), t),
+    ...shotOf(incident, { name: 'evicted', tone: 'bad', settleInUs: SETTLE_IN_US }, onLastNode(evicted), t),
+    ...shotOf(
+      incident,
+      { name: 'deleted', tone: 'bad', waitsFor: 'toleration' },
+      onLastNode(evictionsIn(incident, deleted)),
+      t,
+    ),
+    ...shotOf(incident, { name: 'rejected', tone: 'bad' }, onLastNode(matching(here, isRejected)), t),
     ...shotOf(incident, { name: 'restarted', tone: 'good', settleInUs: SETTLE_IN_US }, restarted, t),
     ...shotOf(incident, { name: 'removed', tone: 'plain' }, removed, t),
     ...shotOf(incident, { name: 'unready', tone: 'warning' }, unready.slice(0, 1), t),

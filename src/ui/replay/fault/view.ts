@@ -1,12 +1,14 @@
 /** What one step of a fault's story shows. */
-import type { Cited, Evidence } from '../../../protocol/evidence.ts';
+import { type Caption, fact, type Variables } from '../../../protocol/cited-text.ts';
+import { allOf, type Cited, type Evidence, observed } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
-import type { Text } from '../../../protocol/text.ts';
+import type { NoteEvent } from '../../../protocol/trace.ts';
 import type { Direction } from '../../narration/direction.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import type { Outage } from './health.ts';
 import type { Named } from './texts.ts';
+import type { Uids } from './versions.ts';
 
 /** From the top of the picture to its bottom. */
 export const TIERS = ['etcd', 'apiserver', 'controllers', 'scheduler'] as const;
@@ -90,6 +92,17 @@ export interface Meter extends Cited {
 /** `cause` is the first of a view's meters, and `latency` the last. */
 export type Gauge = 'cause' | 'latency' | 'messages' | 'clocks' | 'disk';
 
+/** The kubelet's two lists, by the keys of their Pods. */
+export interface Lists {
+  readonly desired: readonly string[];
+  readonly running: readonly string[];
+  /** When it made them. It may have acted on them by the step's instant. */
+  readonly atUs: number;
+}
+
+export const areEqual = ({ desired, running }: Lists): boolean =>
+  desired.length === running.length && desired.every((key) => running.includes(key));
+
 export interface View {
   /** They show their replicas, from the story's first step to its last. */
   readonly open?: readonly Tier[];
@@ -102,6 +115,7 @@ export interface View {
   readonly records?: readonly (string | LeaseRecord | TrialRecord)[];
   /** The keys of further Pods that the step is about. */
   readonly morePods?: readonly string[];
+  readonly uids?: Uids;
   /** The keys that the step changes. */
   readonly written?: readonly string[];
   /** By part, or by the key of a node or a Pod. They replace the states that these have. */
@@ -111,13 +125,12 @@ export interface View {
   /** Whether each member of etcd has the step's entry. */
   readonly entries?: ReadonlyMap<PartId, Note>;
   readonly hasTimers?: boolean;
-  /** The controller that acts. A wait is drawn inside it. */
-  readonly controller?: { readonly name: string; readonly note?: Note; readonly detail?: string };
+  /** The controller that acts, without a name if several do. A wait is drawn inside it. */
+  readonly controller?: { readonly name: string | undefined; readonly note?: Note; readonly detail?: string };
   readonly wait?: Wait | undefined;
   /** How many probes have failed in a row. */
   readonly failures?: number | undefined;
-  /** The kubelet's two lists, by the keys of their Pods. */
-  readonly lists?: { readonly desired: readonly string[]; readonly running: readonly string[] };
+  readonly lists?: Lists;
   /** What would become of a new object on the open node. */
   readonly trial?: Note & Cited;
   readonly lanes?: readonly Lane[];
@@ -130,14 +143,10 @@ export interface View {
 }
 
 /** One click. It shows the cluster or a form. */
-export interface Shot {
+export interface Shot extends Caption {
   readonly atUs: number;
   readonly chapter: Named<'chapter'>;
-  readonly what: Text;
-  readonly why: Text;
   readonly picture: View | Direction;
-  /** What the caption rests on, beside the action and the picture. */
-  readonly evidence?: readonly Evidence[];
   /** The waits that end with it. The Outcome has all of them. */
   readonly lanes?: readonly Lane[];
 }
@@ -151,4 +160,12 @@ const SOON_IN_US = 50_000;
 export function timingOf(us: number): { readonly after: number; readonly isSoon: number } {
   const step = us < 3 * SECOND_IN_US ? SECOND_IN_US / 10 : SECOND_IN_US;
   return { after: Math.round(us / step) * step, isSoon: Number(us < SOON_IN_US) };
+}
+
+/** The time from the action until `end`, which happened at `endUs`. */
+export function citedTimingOf(action: NoteEvent, endUs: number, end: Evidence): Variables {
+  const inUs = endUs - action.atUs;
+  const { after, isSoon } = timingOf(inUs);
+  // A sentence without a form for "at once" would say "0 µs".
+  return { after: fact(isSoon ? inUs : after, allOf(observed(action), end)), isSoon: isSoon === 1 };
 }

@@ -1,14 +1,17 @@
 /** A kubelet or a runtime is back, or is only slow. */
-import { isConditionTrue } from '../../../../kube/pods/pod-status.ts';
+import { isConditionTrue, isPodActive } from '../../../../kube/pods/pod-status.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { phrasing } from '../../../../protocol/cited-text.ts';
 import { allOf, observed } from '../../../../protocol/evidence.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { Health } from '../health.ts';
-import { changedOf, leaseKeyOf } from '../node-reactions.ts';
+import { changedCountOf, leaseKeyOf } from '../node-reactions.ts';
+import { versionAt } from '../versions.ts';
+import { areEqual } from '../view.ts';
 import { nodeChangesOf, podChangesOf, SETTLE_IN_US } from './changes.ts';
-import type { Site } from './site.ts';
+import type { Entry, Site } from './site.ts';
 import { keysOf, nodeKeyOf, Script, type Step } from './stage.ts';
 
 /** A kubelet keeps reporting a pressure for this long after it has ended. */
@@ -16,8 +19,8 @@ const PRESSURE_HOLD_IN_SECONDS = 300;
 
 /** When the Node and its Pods are Ready again, and its taints are gone. */
 export function readyUsOf(site: Site): number | undefined {
-  const { ready, untainted = 0 } = nodeChangesOf(site);
-  return ready && Math.max(ready, untainted, podChangesOf(site).resumed.at(-1)?.atUs ?? 0);
+  const { ready, untainted } = nodeChangesOf(site);
+  return ready && Math.max(ready.atUs, untainted?.atUs ?? 0, podChangesOf(site).resumed.at(-1)?.atUs ?? 0);
 }
 
 /** After a new start of either, the kubelet lists the runtime's containers. */
@@ -34,19 +37,22 @@ function listSteps(site: Site, evenIfEmpty: boolean): readonly Step[] {
   )?.dueAtUs;
   if (!isListing || atUs === undefined || atUs > endUs) return [];
   const health = new Health(trace, atUs);
-  const isWanted = (key: string) =>
-    (trace.objectAt(key, atUs)?.object as Pod | undefined)?.metadata.deletionTimestamp === undefined;
+  const isWanted = ({ key, object }: Entry) => {
+    const version = versionAt(trace, key, atUs, object.metadata.uid);
+    return version?.isGone === false && isPodActive(version.object as Pod);
+  };
   const lists = {
-    desired: keysOf(pods).filter(isWanted),
+    desired: keysOf(pods.filter(isWanted)),
     running: keysOf(pods.filter(({ key, object }) => health.runs(key, object))),
+    atUs,
   };
   if (lists.desired.length + lists.running.length === 0 && !evenIfEmpty) return [];
   const calls = [
     script.call('engine', 'agent', 'containers'),
     ...(role === 'runtime' && 'part' in fault ? [] : [script.call('apiserver', 'agent', 'pods')]),
   ];
-  const difference = Math.sign(lists.desired.length - lists.running.length) + 1;
-  const params = { difference, isFresh: Number(calls.length > 1) };
+  const difference = areEqual(lists) ? 1 : lists.desired.length > lists.running.length ? 2 : 0;
+  const params = { difference: phrasing(difference), isFresh: calls.length > 1 };
   return [
     script.step(
       'lists',
@@ -75,18 +81,14 @@ function podSteps(site: Site): readonly Step[] {
       script.call('agent', 'apiserver', verbs[2]),
     ];
     const [written, verdict] = [keysOf(changes), ['recovered', 'good'] as const];
-    const params = { n: written.length, ran: Number(ran) };
+    const isEvicted = changes.every(({ before }) => isConditionTrue(before?.status, 'DisruptionTarget'));
+    const params = { n: changedCountOf(changes), ran, isEvicted };
     return atUs
       ? [
           script.step(
             name,
             ['recovery', atUs],
-            {
-              calls,
-              records: [leaseKeyOf(site.node), ...keysOf(pods)],
-              written,
-              evidence: [changedOf(changes)],
-            },
+            { calls, records: [leaseKeyOf(site.node), ...keysOf(pods)], written },
             verdict,
             params,
           ),
