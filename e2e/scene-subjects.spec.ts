@@ -34,7 +34,18 @@ async function showSubjects(page: Page, subjects: readonly string[]): Promise<vo
     const step = session.storySteps.at(-1);
     const lesson = { kind: 'lesson', position: { step: 1, of: 1 }, hops: [], motionInSeconds: 0 } as const;
     const flags = { isInside: false, hasEvidence: false, asksForCard: false };
-    const steps = step ? [{ ...step, ...lesson, ...flags, subjects: all }] : [];
+    const steps = step
+      ? [
+          {
+            ...step,
+            what: { ...step.what, sources: {} },
+            why: { ...step.why, sources: {} },
+            ...lesson,
+            ...flags,
+            subjects: all,
+          },
+        ]
+      : [];
     session.tellBy({ storySteps: () => steps });
     session.set({ subjects: all });
   }, subjects);

@@ -2,11 +2,11 @@
 import { join } from 'node:path';
 import { createElement as h } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
+import type { Text } from '../../src/protocol/text.ts';
 import { openBlankPage } from '../browser/blank-page.ts';
-import type { CaptionedClip } from './clip-pictures.ts';
 import type { PictureSettings, StepPicture } from './step-pictures.ts';
 
-export type Figure = StepPicture<CaptionedClip['step']>;
+export type Figure = StepPicture<{ readonly what: Text; readonly why: Text }>;
 
 export interface FigurePage {
   /** Prints the problems of the figures, which make the process fail. */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { citedCaption } from '../../protocol/cited-text.ts';
 import type { HopEvent } from '../../protocol/trace.ts';
 import { translatorFor } from '../kit/i18n.ts';
 import { parseSubjects } from '../lesson-state/parse-subjects.ts';
@@ -56,8 +57,7 @@ test('a step about an image pull opens the node, unless it also points elsewhere
       motionInSeconds: 0,
       atUs: 0,
       standUs: 1,
-      what: { code: '' },
-      why: { code: '' },
+      ...citedCaption('', ''),
       lights: [],
       chapter: 'start',
       subject: '',

@@ -7,6 +7,7 @@ import type { Session } from '../../session/session.ts';
 const verbatim = (text: string) => ({
   code: 'takeHome.verbatim',
   params: { text: text.replaceAll('`', '') },
+  sources: {},
 });
 
 /** The story as the page shows it: a run that ends with a problem names its root cause. */

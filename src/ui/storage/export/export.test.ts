@@ -1,6 +1,7 @@
 import './texts.ts';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { streamSeed, WordStream } from '../../../base/hashing/random-stream.ts';
+import { citedCaption } from '../../../protocol/cited-text.ts';
 import { loadCatalog } from '../../kit/catalog.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
@@ -41,8 +42,7 @@ describe('the transcript', () => {
   });
 
   test('leaves signs that Markdown knows as they were said', () => {
-    const said = { code: '<none> a_b *c* `d`' };
-    const storyStep = { ...(storySteps[0] as StoryStep), what: said, why: { code: 'x' } };
+    const storyStep = { ...(storySteps[0] as StoryStep), ...citedCaption('<none> a_b *c* `d`', 'x') };
     expect(transcriptOf({ title, storySteps: [storyStep], lines: [], span }, en)).toContain(
       String.raw`**\<none\> a\_b \*c\* \`d\`**`,
     );
@@ -55,7 +55,7 @@ describe('the transcript', () => {
 
   test('has no terminal escape sequences or control characters', () => {
     const red = '\x1b[31mred\x1b[0m\x07';
-    const storyStep = { ...(storySteps[0] as StoryStep), what: { code: red }, why: { code: red } };
+    const storyStep = { ...(storySteps[0] as StoryStep), ...citedCaption(red, red) };
     const typed = [{ atUs: 12_000_000, line: `echo ${red}`, isTyped: true }];
     const text = transcriptOf({ title: red, storySteps: [storyStep], lines: typed, span }, en);
     expect(text).not.toMatch(/[^\P{Cc}\n]/u);

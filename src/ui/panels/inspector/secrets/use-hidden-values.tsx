@@ -9,7 +9,7 @@ import { usePanel } from '../panel-context.ts';
 import css from '../panel.module.css';
 import { hiddenDiff, hiddenText, type Secrecy } from './hidden-values.ts';
 
-interface Body {
+export interface Body {
   readonly text: string;
   readonly diff: readonly DiffLine[];
 }
