@@ -90,10 +90,16 @@ const growthOf = ({ before, after }: Write): number =>
 const reverses = (write: Write, group: Writes): boolean =>
   group.some((one) => one.key === write.key && growthOf(one) * growthOf(write) < 0);
 
+/** A new replica count must not be drawn beside Pods that an earlier change has already replaced. */
+const overtakes = (write: Write, group: Writes, groups: readonly Writes[]): boolean =>
+  growthOf(write) !== 0 && group !== groups.at(-1) && group.some(({ key }) => key === write.key);
+
 /** No group of the user's own writes spans one of `breaksUs`. */
 export function causalGroups(writes: readonly Write[], breaksUs: readonly number[]): readonly Writes[] {
   const isApart = (write: Write, group: Writes) =>
-    reverses(write, group) || breaksUs.some((us) => group[0].request.atUs < us && us < write.request.atUs);
+    reverses(write, group) ||
+    overtakes(write, group, groups) ||
+    breaksUs.some((us) => group[0].request.atUs < us && us < write.request.atUs);
   const groups: [Write, ...Write[]][] = [];
   const indexOf: GroupIndex = new Map();
   for (const write of writes) {
