@@ -200,12 +200,13 @@ const sourceOf = ({ runs: [only, other] }: Command): string =>
 
 /** The exit carries the line's files, kubeconfig entries and repositories, and confirms its effects. */
 function reportOf(
-  { output }: Exchange,
-  { prompt, exit }: Command,
+  exchange: Exchange,
+  { prompt, exit, exchanges }: Command,
   { shell, services }: LocalEffects,
 ): Evidence {
   const isInExit = exit?.local !== undefined || shell.length + services.length > 0;
-  return observed(prompt, ...output, exit && isInExit ? exit : undefined);
+  const isLast = exchange === exchanges.at(-1);
+  return observed(prompt, ...exchange.output, exit && isInExit && isLast ? exit : undefined);
 }
 
 export const localPicture: Picture = (exchange, command, t) => {
