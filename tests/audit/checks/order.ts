@@ -61,9 +61,14 @@ function chapterProblems(picture: Picture): readonly Problem[] {
     const isTyped = event.kind === 'hop' && event.from === 'kubectl';
     return isTyped && root?.kind === 'note' && root.code === 'root.action' && root.atUs < action.atUs;
   };
+  // A cut link holds a message until its repair.
+  const wasHeld = (event: TraceEvent) =>
+    event.kind === 'hop' &&
+    (history.effectsOf(event).find(({ kind }) => kind === 'phase')?.atUs ?? 0) >= action.atUs;
   return playedIn(picture).flatMap(({ id, events }): readonly Problem[] => {
     // A fault catches messages in flight, and a stream that is still open may be drawn with what it carries.
-    const isOld = (event: TraceEvent) => (event.kind === 'hop' ? event.dueAtUs : event.atUs) < action.atUs;
+    const isOld = (event: TraceEvent) =>
+      (event.kind === 'hop' ? event.dueAtUs : event.atUs) < action.atUs && !wasHeld(event);
     if (events.length > 0 && events.every(isOld)) return [[id, 'it plays what happened before the action']];
     return events.length > 0 && events.every(isAnotherCommands)
       ? [[id, 'it plays a request of another command']]
