@@ -122,6 +122,7 @@ function raftNumbersIn(evidence: Evidence, { history: { record }, frame }: Pictu
 function hasNumber(text: string, evidence: Evidence, picture: Picture): boolean {
   const value = Number(text);
   if (evidence.kind === 'count') return evidence.of.length === value;
+  if (evidence.kind === 'object' && evidence.resourceVersion === text) return true;
   if (countsIn(evidence).includes(value)) return true;
   if (evidence.kind === 'all' && value > 0 && podTallyOf(evidence, picture) === value) return true;
   if (raftNumbersIn(evidence, picture).includes(value)) return true;
