@@ -58,6 +58,10 @@ function itemsOf({ body }: HttpResponse): readonly string[] | undefined {
 /** Their requests are too many to compare the bodies of each. */
 const SYSTEM_USER = /^system:(?:kube-|node:|apiserver|serviceaccount:kube-system:)/;
 
+/** A user can act as a component, with `--as` or its token. */
+const isFromComponent = (request: HttpRequest, { user }: PipelineData): boolean =>
+  SYSTEM_USER.test(user) && request.kubectlCommand === '' && !('programs' in request);
+
 /** A deletion and an eviction have their options in the body. */
 function isDryRun({ query, method, body }: HttpRequest): boolean {
   const options = method === 'DELETE' || !isObject(body) ? body : body['deleteOptions'];
@@ -66,9 +70,9 @@ function isDryRun({ query, method, body }: HttpRequest): boolean {
 
 function sceneFactsOf(trace: Simulator['trace'], event: PhaseEvent): SceneFacts | undefined {
   const data = event.data as PipelineData;
-  if (event.chart !== 'request-pipeline' || event.background || SYSTEM_USER.test(data.user)) return undefined;
+  if (event.chart !== 'request-pipeline' || event.background) return undefined;
   const request = trace.payloadOf(Number(event.subject.slice('req '.length))) as HttpRequest | undefined;
-  if (request === undefined) return undefined;
+  if (request === undefined || isFromComponent(request, data)) return undefined;
   const mayStoreNothing =
     (request.kubectlCommand !== '' && /^P(?:UT|ATCH)$/.test(request.method)) ||
     data.info.resource?.kind === 'SelfSubjectRulesReview';

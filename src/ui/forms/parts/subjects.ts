@@ -5,7 +5,7 @@ import { stored } from '../../../protocol/evidence.ts';
 import { type Box, column } from '../../diagram/box.ts';
 import type { Scale } from '../../shapes/basics.ts';
 import { nodeTitle } from '../../shapes/things/node.ts';
-import { plain, statusField, usualFields } from '../../story/poses/fields.ts';
+import { plain, statusTextOf, usualFields } from '../../story/poses/fields.ts';
 import type { FormReading } from '../form.ts';
 import { panel } from './panels.ts';
 import { foldPods, formPodOf, morePods, podBlock } from './pods.ts';
@@ -55,7 +55,7 @@ export function subjectsBox(reading: FormReading, scale: Scale): Box | false {
             podBlock(
               { ...pod, name: appOf(object).name },
               small,
-              [pod.app && pod.name, statusField(object)?.value].filter(Boolean).join(' · '),
+              [pod.app && pod.name, statusTextOf(object)].filter(Boolean).join(' · '),
               { padding: [0, scale.gap] },
             ),
           ),

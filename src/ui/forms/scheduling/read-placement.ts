@@ -11,7 +11,7 @@ import type { DecisionView } from '../../shapes/poses/close-up-pose.ts';
 import { attemptOf } from '../../story/motions/schedule.ts';
 import type { PodState } from '../../shapes/poses/pose.ts';
 import { decisionViewOf, stagesOf } from '../../story/poses/decision.ts';
-import { statusField } from '../../story/poses/fields.ts';
+import { statusTextOf } from '../../story/poses/fields.ts';
 import { fullNameOf, nameOf } from '../../story/poses/names.ts';
 import { largestOf, nodesAt, type SceneNode, scenePodOf } from '../../story/poses/node-usage.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
@@ -92,7 +92,7 @@ function fateOf(pod: Pod, reading: Reading): string {
 
 function noteOf(pod: Pod, { t }: Reading): string {
   if (podStateOf(pod) === 'starting' && pod.spec.nodeName) return t('form.placement.unready');
-  if (podStateOf(pod) === 'failing') return statusField(pod)?.value ?? '';
+  if (podStateOf(pod) === 'failing') return statusTextOf(pod);
   return pod.metadata.generateName === undefined ? '' : nameOf(pod);
 }
 

@@ -15,7 +15,7 @@ import type { Track, TrackBlock } from '../../shapes/poses/close-up-pose.ts';
 import type { Barrier, Mark } from '../../shapes/poses/pose.ts';
 import { blankBlock, usedOf } from '../../shapes/nodes/track.ts';
 import { relevanceTo, shortLabelKey } from '../../story/poses/constraints.ts';
-import { statusField } from '../../story/poses/fields.ts';
+import { statusTextOf } from '../../story/poses/fields.ts';
 import { marksOf } from '../../story/poses/marks.ts';
 import {
   largestOf,
@@ -219,7 +219,7 @@ function triedLookOf(
   { bound, resource }: Context,
 ): Pick<TrackBlock, 'state' | 'note'> {
   if (bound?.spec.nodeName === name)
-    return { state: podStateOf(bound), note: isRejected(bound) ? '' : (statusField(bound)?.value ?? '') };
+    return { state: podStateOf(bound), note: isRejected(bound) ? '' : statusTextOf(bound) };
   const isShown = obstacles.some((one) => one.kind === 'anti-affinity' || isLackOf(resource, one));
   return {
     state: obstacles.length === 0 || isShown ? 'starting' : 'failing',

@@ -103,7 +103,9 @@ export const describeCronJob: Describe = (object, _, { t }) => {
   const own = objectStatus(object);
   const active = Array.isArray(status?.active) ? status.active.length : 0;
   const line =
-    own?.word === 'Active' ? { strong: String(active), text: t('objects.card.active') } : { status: own };
+    own === undefined || own.word === 'Active'
+      ? { strong: String(active), text: t('objects.card.active') }
+      : { status: own };
   return { lines: [{ ...line, end: spec?.schedule }] };
 };
 

@@ -52,6 +52,7 @@ type Name =
   | 'superseded'
   | 'derived'
   | 'temporary'
+  | 'expired'
   | 'remaining'
   | 'cordoned'
   | 'uncordoned'
@@ -162,12 +163,16 @@ function deletionFacts(result: Result): readonly Fact[] {
   // "Pod demo is deleted" would be false of the Pod that has the name now.
   const superseded = asked.filter((one) => name !== 'replaced' && cluster.index.get(one.key) !== undefined);
   const named = asked.filter((one) => !superseded.includes(one));
+  const expired = distinct(writes).filter(
+    (one) => created.has(uidOf(one)) && !latestOf(one, cluster) && !requests.some((own) => isSame(own, one)),
+  );
   const others = countOf(dependentsOf(named, result).map((one) => finalEvidenceOf(one, result)));
   return [
     ...fact('evicted', gone.get('evicted') ?? [], result),
     ...fact(name, named, result, { pods }, { others }),
     ...fact('superseded', superseded, result),
     ...fact('temporary', gone.get('temporary') ?? [], result),
+    ...fact('expired', expired, result),
   ];
 }
 

@@ -26,7 +26,7 @@ import {
 import type { IconName } from '../../shapes/icons.ts';
 import { closedPod, podInk, podTarget } from '../../shapes/things/pod.ts';
 import { recordName, recordShape } from '../../shapes/things/record.ts';
-import { statusField } from '../../story/poses/fields.ts';
+import { statusTextOf } from '../../story/poses/fields.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
 import { wrapCode } from '../parts/output.ts';
 
@@ -154,7 +154,7 @@ export interface PodBlock extends BoxOptions {
 export function podBox(pod: Pod, cluster: Snapshot, scale: Scale, { note, ...options }: PodBlock): Box {
   const [key, state] = [`pods/${keyOf(pod)}`, podStateOf(pod)];
   const [look, room] = [{ colour: cluster.colourOf(pod), state }, options.width - 2 * scale.padding];
-  const second = note ?? (state === 'ready' ? undefined : statusField(pod)?.value);
+  const second = note ?? (state === 'ready' ? undefined : statusTextOf(pod));
   const size = nameSizeOf(pod, room, scale);
   return closedPod(
     key,

@@ -14,7 +14,7 @@ import type { Sketch } from '../../shapes/sketch.ts';
 import { recordShape, recordTitle } from '../../shapes/things/record.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
-import { statusField } from '../../story/poses/fields.ts';
+import { statusTextOf } from '../../story/poses/fields.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { Command, Exchange } from '../command/command.ts';
 import { INSET } from '../parts/places.ts';
@@ -61,7 +61,7 @@ function podRecord({ key, pod, colour, node }: Stream, { scale, isNarrow }: Sket
       padding: scale.padding,
     },
     recordTitle({ kind: 'Pod', name: fittedName(pod, room, subject), colour }, { ...scale, subject }, true),
-    !isNarrow && field('status', code(elide(statusField(pod)?.value ?? '', 18), scale.label, SECONDARY)),
+    !isNarrow && field('status', code(elide(statusTextOf(pod), 18), scale.label, SECONDARY)),
     field(
       'nodeName',
       row(

@@ -22,7 +22,7 @@ import type { PodLife } from '../writes/pod-lives.ts';
 import { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { isWatchEvent, nearestCause, type Write } from '../../cluster-model/objects/writes.ts';
 import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
-import { plain, statusField } from '../poses/fields.ts';
+import { plain, statusTextOf } from '../poses/fields.ts';
 import { scenePodOf } from '../poses/node-usage.ts';
 import { showsCpu } from '../poses/tracks.ts';
 import { versionAfter } from '../writes/write-facts.ts';
@@ -240,7 +240,7 @@ function statusWording(write: Write, occasion: 'start' | 'ready' | 'restart'): W
     return [
       occasion === 'restart' ? 'restart.problem' : 'run.problem',
       'run.problem.why',
-      { status: fact(statusField(pod)?.value ?? '', versionAfter(write)) },
+      { status: fact(statusTextOf(pod), versionAfter(write)) },
     ];
   if (occasion !== 'start') return worded(occasion === 'ready' ? 'run.ready' : 'restart.status');
   return [

@@ -10,7 +10,7 @@ import { isRestart } from '../../cluster-model/objects/effect.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { INK } from '../../shapes/basics.ts';
 import type { ReasonView } from '../../shapes/poses/reason-pose.ts';
-import { statusField } from '../poses/fields.ts';
+import { statusTextOf } from '../poses/fields.ts';
 import type { Motion } from '../poses/motion.ts';
 import { paramsOf, prefixOf, reasonView } from '../poses/reason.ts';
 import { withDistinctPods, withShownPods } from '../poses/endpoints-reason.ts';
@@ -118,7 +118,7 @@ function withFailure(motions: readonly Motion[]): readonly Motion[] {
   if (report === undefined) return motions;
   const { reason } = report.request;
   const previous: Partial<PodMotion> = motions[index - 1] ?? {};
-  const isPullShown = previous.kind === 'pull' && /ImagePull/.test(statusField(report.object)?.value ?? '');
+  const isPullShown = previous.kind === 'pull' && /ImagePull/.test(statusTextOf(report.object));
   if (reason?.params === undefined || isPullShown || motions.some((motion) => motion.reason)) return motions;
   const isFinal = abandonedContainersOf(report.object as Pod).includes(String(reason.params['container']));
   const shown = isFinal ? { ...reason, params: { ...reason.params, stage: 'final' } } : reason;

@@ -29,7 +29,7 @@ import {
   plain,
   revisionLabelOf,
   specOf,
-  statusField,
+  statusTextOf,
 } from '../poses/fields.ts';
 import { podStateOf } from '../poses/nodes.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
@@ -124,7 +124,7 @@ export function stackOf(
     const isOld = isOutdated(pod, cluster);
     const label =
       state === 'failing'
-        ? (statusField(pod)?.value ?? '')
+        ? statusTextOf(pod)
         : isFirst || (isPlain && !isSameImage && state === 'ready')
           ? `Pod ${imageOf(pod)}`
           : t(`stage.pod.${isOld ? 'old' : state === 'ready' ? 'new' : 'starting'}`, {
@@ -206,7 +206,7 @@ function wordingOf(
   return isOld ? ['rollout.down', why] : ['rollout.newDown', 'rollout.resize'];
 }
 
-const statusOf = ({ object }: Write): string => statusField(object)?.value ?? '';
+const statusOf = ({ object }: Write): string => statusTextOf(object);
 
 /** A round's own sentence is about new Pods with one status. Undefined if that is true of these writes. */
 function podCaptionOf(writes: Writes, cluster: Snapshot, t: Translate): Caption | undefined {

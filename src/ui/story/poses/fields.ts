@@ -10,6 +10,7 @@ import { revisionOf } from '../../../kube/pods/rolling-update.ts';
 import type { Job } from '../../../kube/types/batch.ts';
 import type { Pod, PodSpec } from '../../../kube/types/pod.ts';
 import type { Endpoint, EndpointSlice, ServicePort } from '../../../kube/types/service.ts';
+import { jobStatus } from '../../../kube/printers/workloads.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
@@ -129,9 +130,19 @@ export function stampOf({ kind }: KubeObject, { path, before, after }: FieldChan
   };
 }
 
+/** For a place without the field's name, where "False" alone would mean nothing. */
+export function statusTextOf(object: KubeObject): string {
+  const { name = '', value = '' } = statusField(object) ?? {};
+  return name === 'status' || name === '' ? value : `${name}=${value}`;
+}
+
 export function statusField(object: KubeObject): Field | undefined {
   const status = objectStatus(object);
-  if (object.metadata.deletionTimestamp) return plain('status', 'Terminating');
+  const { deletionTimestamp } = object.metadata;
+  // A finished Job keeps its status while it is deleted.
+  if (deletionTimestamp && object.kind === 'Job' && jobStatus(object) !== 'Terminating')
+    return plain('deletionTimestamp', deletionTimestamp);
+  if (deletionTimestamp) return plain('status', 'Terminating');
   if (status === undefined) return undefined;
   // The count of ready containers can be stale while the Pod is not Ready.
   if (status.word.endsWith(' Running')) return { ...plain('Ready', 'False'), tone: 'warning' };

@@ -22,7 +22,7 @@ import type { Staging } from './motion.ts';
 import type { NodeView, Note, PodState, PodView, Trail } from '../../shapes/poses/pose.ts';
 import { isFailing } from '../../cluster-model/objects/effect.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { hasRunningContainer, isOutdated, statusField } from './fields.ts';
+import { hasRunningContainer, isOutdated, statusTextOf } from './fields.ts';
 import { fullNameOf, nameOf, shortLabels } from './names.ts';
 
 export function podStateOf(pod: Pod): PodState {
@@ -47,7 +47,7 @@ export const podViewOf = (
   role,
   ...podNameOf(object),
   app: appOf(object).name,
-  status: statusField(object)?.value ?? '',
+  status: statusTextOf(object),
   colour: cluster.colourOf(object),
   state: podStateOf(object),
   isOutdated: false,

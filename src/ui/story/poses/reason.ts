@@ -233,6 +233,7 @@ export function reasonView(
   const say = (part: string) => {
     const code = [
       ...(parts.length > 1 ? [`reason.${reason.rule}.joint`] : []),
+      ...(reason.subject.startsWith('jobs.batch/') ? [`reason.${reason.rule}.job`] : []),
       prefixOf(reason),
       `reason.${reason.rule}`,
     ]

@@ -16,7 +16,7 @@ import type { Track, TrackBlock } from '../../shapes/poses/close-up-pose.ts';
 import type { NodeView, PodView } from '../../shapes/poses/pose.ts';
 import { isFailing } from '../../cluster-model/objects/effect.ts';
 import { relevanceTo } from './constraints.ts';
-import { statusField } from './fields.ts';
+import { statusTextOf } from './fields.ts';
 import { type SceneNode, type ScenePod, scenePodOf } from './node-usage.ts';
 import { podStateOf } from './nodes.ts';
 
@@ -56,7 +56,7 @@ export function trackBlockOf(
   { colours, subject, isLit }: TrackContext,
 ): TrackBlock {
   const { key, app, object } = pod;
-  const [state, status] = [podStateOf(object), statusField(object)?.value ?? ''];
+  const [state, status] = [podStateOf(object), statusTextOf(object)];
   return {
     key,
     ...citePod(object),

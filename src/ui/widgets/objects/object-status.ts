@@ -125,6 +125,12 @@ function batchJobStatus(object: KubeObject): ObjectStatus {
   };
 }
 
+/** Between its runs, a CronJob reports nothing. */
+function cronJobStatus(object: KubeObject): ObjectStatus | undefined {
+  if (specOf(object)['suspend'] === true) return fromWord('Suspended');
+  return listOf(statusOf(object)['active']).length > 0 ? fromWord('Active') : undefined;
+}
+
 function phaseStatus(object: KubeObject): ObjectStatus | undefined {
   const { phase } = statusOf(object);
   if (typeof phase !== 'string' || phase === '') return undefined;
@@ -182,7 +188,7 @@ const BY_KIND: ReadonlyMap<string, (object: KubeObject) => ObjectStatus | undefi
   ['apps/v1/StatefulSet', replicatedStatus],
   ['apps/v1/DaemonSet', daemonSetStatus],
   ['batch/v1/Job', batchJobStatus],
-  ['batch/v1/CronJob', (job) => fromWord(specOf(job)['suspend'] === true ? 'Suspended' : 'Active')],
+  ['batch/v1/CronJob', cronJobStatus],
   ['autoscaling/v2/HorizontalPodAutoscaler', autoscalerStatus],
   ['policy/v1/PodDisruptionBudget', budgetStatus],
 ]);

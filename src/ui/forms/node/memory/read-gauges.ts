@@ -10,7 +10,7 @@ import { inferred, type Cited } from '../../../../protocol/evidence.ts';
 import type { ViewState } from '../../../../protocol/view-state.ts';
 import { lastSegmentOf, SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
-import { statusField } from '../../../story/poses/fields.ts';
+import { statusTextOf } from '../../../story/poses/fields.ts';
 import { colourOfName, nextAppColour } from '../../../widgets/objects/app-colour.ts';
 import {
   activeContainersOf,
@@ -79,7 +79,7 @@ function demandOf({ command = [], args = [] }: Container): number {
 
 function noteOf({ pod, main }: PodOnNode): string {
   if (containersOf(pod).length > 1) return main.name;
-  return pod.status?.reason === 'Evicted' ? 'Failed' : (statusField(pod)?.value ?? '');
+  return pod.status?.reason === 'Evicted' ? 'Failed' : statusTextOf(pod);
 }
 
 const exceeds = (bytes: number, limit: number): boolean => limit > 0 && bytes > limit;

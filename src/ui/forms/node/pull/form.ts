@@ -11,7 +11,7 @@ import { programBox } from '../../../shapes/nodes/tracked-node.ts';
 import { nodeId, nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
 import { timeStripOf } from '../../../cluster-model/history/read-strip.ts';
 import type { Lane } from '../../../cluster-model/history/strip.ts';
-import { plain, statusField } from '../../../story/poses/fields.ts';
+import { plain, statusTextOf } from '../../../story/poses/fields.ts';
 import { shortImage } from '../../../story/poses/names.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { defineForm } from '../../declare.ts';
@@ -106,7 +106,7 @@ function podBox(
     return podBlock(
       { ...pod, state: state === 'failed' ? 'failing' : 'starting' },
       roomy,
-      statusField(own.pod)?.value,
+      statusTextOf(own.pod),
       options,
     );
   return reading.has('hide:states')

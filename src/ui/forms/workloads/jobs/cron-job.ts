@@ -25,7 +25,7 @@ import { recordId } from '../../../shapes/things/record.ts';
 import { fittedStrip } from '../../../cluster-model/history/read-strip.ts';
 import { cueAt } from '../../../shapes/strip-items.ts';
 import type { Lane, TimeStrip } from '../../../cluster-model/history/strip.ts';
-import { plain, statusField } from '../../../story/poses/fields.ts';
+import { plain, statusTextOf } from '../../../story/poses/fields.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import type { Form } from '../../form.ts';
 import { arrow } from '../../parts/connect.ts';
@@ -165,7 +165,7 @@ function runBoxes(
     scale,
   );
   if (pod === undefined) return [card];
-  const status = isDeleted ? t('stage.gone') : (statusField(pod)?.value ?? '').replace(/^Container/, '');
+  const status = isDeleted ? t('stage.gone') : statusTextOf(pod).replace(/^Container/, '');
   const look = { ...podOf(reading, pod), app: '', colour, ...(isDeleted && { state: 'off' as const }) };
   const name = podCount > 1 ? t('form.jobs.oneOf', { count: podCount }) : look.name;
   return [card, podBlock({ ...look, name }, scale, isWide ? elide(status, 12) : '', { padding: 2 })];

@@ -21,7 +21,7 @@ import {
 import { blockLook, podId } from '../../../shapes/things/pod.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { cueAt } from '../../../shapes/strip-items.ts';
-import { exitCodeOf, plain, statusField } from '../../../story/poses/fields.ts';
+import { exitCodeOf, plain, statusTextOf } from '../../../story/poses/fields.ts';
 import type { Form } from '../../form.ts';
 import { arrow } from '../../parts/connect.ts';
 import { flow } from '../../parts/layout.ts';
@@ -119,9 +119,7 @@ function attemptBox(
     podBlock(
       own,
       scale,
-      exitCode === undefined
-        ? (statusField(pod)?.value ?? '').replace(/^Container/, '')
-        : t('stage.exit', { exitCode }),
+      exitCode === undefined ? statusTextOf(pod).replace(/^Container/, '') : t('stage.exit', { exitCode }),
       { padding: scale.gap, ...(!own.isSubject && { paint }) },
     ),
     hasLog &&

@@ -1,0 +1,58 @@
+/** Captions and cards stay true for users and objects in unusual states. */
+import { expect, test } from 'vitest';
+import { textsOf } from '../diagram/testing/frame-problems.ts';
+import { translatorFor } from '../kit/i18n.ts';
+import { openStoryHarness } from '../narration/story/testing/story-harness.ts';
+import { drawingFrameOf } from '../pictures/cluster/layout/form-places.ts';
+import { replayFrameOf } from '../pictures/replay/layout.ts';
+import { perform } from '../scene/testing/cases.ts';
+import { AREAS } from '../scene/testing/story-problems.ts';
+import { isDrawnStep, isStageStep } from '../story/stage-step.ts';
+import { actionStory } from './action-story.ts';
+
+const t = translatorFor('en');
+const harness = openStoryHarness(42, 'standard');
+
+const FILES = {
+  'unready.yaml': `{apiVersion: v1, kind: Pod, metadata: {name: unready},
+    spec: {containers: [{name: app, image: "nginx:1.27", readinessProbe: {tcpSocket: {port: 81}}}]}}`,
+  'job.yaml': `{apiVersion: batch/v1, kind: Job, metadata: {name: hello}, spec: {ttlSecondsAfterFinished: 1,
+    template: {spec: {restartPolicy: Never, containers: [{name: hello, image: "busybox:1.36", command: [date]}]}}}}`,
+};
+
+/** The captions of a story and the words of its pictures, each between bars. */
+function wordsOf(line: string): string {
+  const words = actionStory(harness.trace, perform(harness, line, FILES), t).flatMap((step) => {
+    const frame = isDrawnStep(step)
+      ? drawingFrameOf(step.draw, AREAS.wide, true)
+      : isStageStep(step) && replayFrameOf(step.pose(), AREAS.wide);
+    return [t.say(step.what), ...(frame ? textsOf(frame) : [])];
+  });
+  return `|${words.join('|')}|`;
+}
+
+test('a request that impersonates a component gets its response', () => {
+  const words = wordsOf('kubectl auth can-i get pods --as=system:serviceaccount:kube-system:default');
+  expect(words).not.toContain('no response');
+  expect(words).toContain('|no|');
+});
+
+test('a Pod that is not Ready has no status "False"', () => {
+  perform(harness, 'kubectl apply -f unready.yaml', FILES);
+  const words = wordsOf('kubectl logs unready');
+  expect(words).toContain('|Ready=False|');
+  expect(words).not.toContain('|False|');
+});
+
+test('a Job has no replicas, and is not called stored after its time to live', () => {
+  const words = wordsOf('kubectl create -f job.yaml');
+  expect(words).toContain('creates Job hello, and the cluster later deletes it');
+  expect(words).not.toMatch(/\|replicas\||is stored/);
+});
+
+test('a CronJob between its runs is not active', () => {
+  perform(harness, "kubectl create cronjob report --image=busybox:1.36 --schedule='0 0 1 1 *' -- date");
+  const words = wordsOf('kubectl get cronjobs');
+  expect(words).toContain('|report|');
+  expect(words).not.toContain('|Active|');
+});
