@@ -28,7 +28,7 @@ function withShownVariables({ code, params = {}, sources }: CitedText): CitedTex
   const isShown = (name: string, value: string | number) =>
     typeof value === 'number'
       ? sayWith(name, 5e6) !== sayWith(name, 7e6)
-      : !TRANSLATED_WORDS.has(value) && sayWith(name, `${value}?`).includes(`${value}?`);
+      : !TRANSLATED_WORDS.has(value) && sayWith(name, `${value}§`).includes(`${value}§`);
   return {
     code,
     sources,

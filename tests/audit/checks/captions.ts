@@ -123,6 +123,8 @@ function hasNumber(text: string, evidence: Evidence, picture: Picture): boolean 
   const value = Number(text);
   if (evidence.kind === 'count') return evidence.of.length === value;
   if (evidence.kind === 'object' && evidence.resourceVersion === text) return true;
+  // The end of a generated name may have only digits.
+  if (text.length === 5 && hasName(`-${text}`, evidence, picture)) return true;
   if (countsIn(evidence).includes(value)) return true;
   if (evidence.kind === 'all' && value > 0 && podTallyOf(evidence, picture) === value) return true;
   if (raftNumbersIn(evidence, picture).includes(value)) return true;
@@ -159,7 +161,7 @@ export const checkCaptions: Check = (picture) =>
   picture.frame.captions.flatMap(({ code, params = {}, sources }) =>
     Object.entries(params).flatMap(([name, value]) =>
       dataIn(String(value)).flatMap((word): readonly Problem[] => {
-        const problem = problemOf(word, sources?.[name], picture);
+        const problem = problemOf(word, sources[name], picture);
         return problem === undefined ? [] : [[`${code} {${name}}`, problem]];
       }),
     ),
