@@ -39,10 +39,7 @@ export const phrasing = (value: string | number): Phrasing => ({ value, evidence
 /** For a text that is not a caption, such as a label that has evidence of its own. */
 export const valuesOf = (variables: Variables): NonNullable<Text['params']> =>
   Object.fromEntries(
-    Object.entries(variables).map(([name, one]) => [
-      name,
-      typeof one === 'object' ? one.value : Number(one),
-    ]),
+    Object.entries(variables).map(([name, one]) => [name, typeof one === 'object' ? one.value : Number(one)]),
   );
 
 export const citedText = (code: string, variables: Variables = {}): CitedText => ({

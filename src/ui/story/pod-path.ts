@@ -21,7 +21,7 @@ import { plain } from './poses/fields.ts';
 import { podStateOf } from './poses/nodes.ts';
 import { isFailing } from '../cluster-model/objects/effect.ts';
 import { type PodLife, podLivesOf } from './writes/pod-lives.ts';
-import { versionAfter } from './writes/write-facts.ts';
+import { versionAfter } from './motions/write-facts.ts';
 
 /** The playhead stops only at whole microseconds, so a motion needs a few to be scrubbed. */
 const SPAN_MIN_IN_US = 10;

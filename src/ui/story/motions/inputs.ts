@@ -12,7 +12,7 @@ import type { Motion } from '../poses/motion.ts';
 import { nameOf } from '../poses/names.ts';
 import type { Input } from '../poses/node-work.ts';
 import { caption } from '../texts.ts';
-import { citedNameOf, versionAfter } from '../writes/write-facts.ts';
+import { citedNameOf, versionAfter } from './write-facts.ts';
 
 type VolumeMount = NonNullable<Container['volumeMounts']>[number];
 

@@ -7,7 +7,7 @@ import { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { caption } from '../texts.ts';
 import type { Motion } from '../poses/motion.ts';
-import { citedNameOf } from '../writes/write-facts.ts';
+import { citedNameOf } from './write-facts.ts';
 
 export function isolationMotions(trace: TraceWindow, writes: readonly Write[]): readonly Motion[] {
   const policy = writes.find(({ key, isOwn }) => isOwn && key.startsWith('networkpolicies.'));

@@ -25,7 +25,7 @@ import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import { plain, statusTextOf } from '../poses/fields.ts';
 import { scenePodOf } from '../poses/node-usage.ts';
 import { showsCpu } from '../poses/tracks.ts';
-import { versionAfter } from '../writes/write-facts.ts';
+import { versionAfter } from './write-facts.ts';
 import { notesOf } from './agent-work.ts';
 import { gateMotions } from './gates.ts';
 import {

@@ -12,7 +12,7 @@ import type { RulesWork } from '../poses/node-work.ts';
 import { caption } from '../texts.ts';
 import { specOf } from '../poses/fields.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
-import { versionAfter } from '../writes/write-facts.ts';
+import { versionAfter } from './write-facts.ts';
 import { deliveriesOf, watchTrail } from './sender.ts';
 
 /** It reads the kernel's tables first. */

@@ -16,7 +16,7 @@ import { paramsOf, prefixOf, reasonView } from '../poses/reason.ts';
 import { withDistinctPods, withShownPods } from '../poses/endpoints-reason.ts';
 import type { Episode } from '../episode.ts';
 import { type JointReason, jointReasonOf, sumOf } from '../writes/joint-reason.ts';
-import { versionAfter } from '../writes/write-facts.ts';
+import { versionAfter } from './write-facts.ts';
 import { withDefinitionMotions } from './definitions.ts';
 import { openExitOf, unprobedReasonOf } from './kubelet-waits.ts';
 import type { PodMotion } from './pod-motion.ts';

@@ -33,7 +33,7 @@ import {
 } from '../poses/fields.ts';
 import { podStateOf } from '../poses/nodes.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
-import { lastWritesOf, objectCountOf, versionAfter } from '../writes/write-facts.ts';
+import { lastWritesOf, objectCountOf, versionAfter } from './write-facts.ts';
 import { keysOf, senderOf, writeTrail } from './sender.ts';
 import { changesTemplate } from './write-caption.ts';
 import { stampedFields, writeMotion } from './write.ts';

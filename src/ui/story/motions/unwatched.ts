@@ -13,7 +13,7 @@ import type { Translate } from '../../kit/i18n.ts';
 import type { Side } from '../../shapes/poses/reason-pose.ts';
 import type { Episode } from '../episode.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
-import { versionAfter } from '../writes/write-facts.ts';
+import { versionAfter } from './write-facts.ts';
 import { deliveriesOf, keysOf, placeOf } from './sender.ts';
 
 /** A Pod that may write the object's status, although it watches nothing, is a stand-in for its operator. */

@@ -12,7 +12,7 @@ import { exitCodeOf, plain, SIGKILL_EXIT_CODE } from '../poses/fields.ts';
 import { nameOf } from '../poses/names.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
 import type { Writes } from '../writes/causal-groups.ts';
-import { citedNameOf, versionAfter } from '../writes/write-facts.ts';
+import { citedNameOf, versionAfter } from './write-facts.ts';
 import { accountOf, isAbandoned, keysOf, senderOf } from './sender.ts';
 
 import '../../cluster-model/texts.ts';

@@ -34,13 +34,7 @@ import {
 import { isSentByHelm } from './terminal.ts';
 import { waitingClaimsOf } from './waiting-claims.ts';
 import { isHook } from '../writes/hooks.ts';
-import {
-  citedNameOf,
-  lastWritesOf,
-  objectCountOf,
-  versionAfter,
-  versionsAround,
-} from '../writes/write-facts.ts';
+import { citedNameOf, lastWritesOf, objectCountOf, versionAfter, versionsAround } from './write-facts.ts';
 import { accountOf, isAbandoned, keysOf, placeOf, verbOf } from './sender.ts';
 import { programOf } from './terminal.ts';
 

@@ -37,7 +37,7 @@ import {
 } from '../poses/fields.ts';
 import { nameOf, shortLabels, wholeNameOf } from '../poses/names.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
-import { objectCountOf, versionAfter } from '../writes/write-facts.ts';
+import { objectCountOf, versionAfter } from './write-facts.ts';
 import { countedOwnerOf, slotsOf } from './reconcile.ts';
 import {
   accountOf,

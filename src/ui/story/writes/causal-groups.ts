@@ -6,7 +6,6 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { isRestart } from '../../cluster-model/objects/effect.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
-import { specOf } from '../poses/fields.ts';
 import { isHook } from './hooks.ts';
 
 export type Writes = readonly [Write, ...Write[]];
@@ -81,7 +80,8 @@ function earliestOf(write: Write, indexOf: GroupIndex): number {
   return Math.max(...earlier.map((key) => indexOf.get(key) ?? 0));
 }
 
-const replicasIn = (object: KubeObject | undefined): number => specOf(object).replicas ?? 0;
+const replicasIn = (object: KubeObject | undefined): number =>
+  (object?.['spec'] as { readonly replicas?: number } | undefined)?.replicas ?? 0;
 
 const growthOf = ({ before, after }: Write): number =>
   before && after ? replicasIn(after) - replicasIn(before) : 0;
