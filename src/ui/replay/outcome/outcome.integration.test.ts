@@ -215,7 +215,7 @@ const CASES: readonly Case[] = [
     'ok',
     /CronJob controller.*Job controller.*is complete/,
     /^cronjobs/,
-    /^Active/,
+    /^stored/,
   ],
   [
     'helm install site orrery/nginx -n shop --create-namespace',
