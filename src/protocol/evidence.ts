@@ -63,6 +63,10 @@ export interface Inferred {
   readonly from: readonly Evidence[];
   /** A command that would show whether the inference holds. */
   readonly test?: string;
+  /** Who would send the request. */
+  readonly sender?: PartId;
+  /** Set if the fate of a write depends on a majority of etcd's members. */
+  readonly majority?: { readonly needed: number; readonly members: number };
 }
 
 export type Evidence = Observed | StoredObject | Absent | PartState | Several | Inferred;

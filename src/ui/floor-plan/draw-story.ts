@@ -23,10 +23,11 @@ function planStory(
   area: Rect,
   scale: Scale,
   isNarrow: boolean,
+  isBesidePanel: boolean,
 ): StoryPlan {
   const foldMax = scale.subject <= SMALL.subject ? 3 : 0;
   for (let fold = 0; ; fold += 1) {
-    const density = { scale, isNarrow, fold } as Density;
+    const density = { scale, isNarrow, isBesidePanel, fold } as Density;
     const pictures = sources.map((source) => source(density));
     const layout = layOutStory(pictures, density, area);
     if (layout.fits || fold === foldMax) return { ...layout, pictures };
@@ -101,12 +102,14 @@ function draw(sketch: Sketch, plan: StoryPlan, index: number): void {
 /** One drawing for each picture. */
 export function drawStory(sources: readonly PictureSource[]): readonly Drawing[] {
   const planOf = memoizeRecent(PLANS_KEPT, (key: string) =>
-    planStory(sources, ...(JSON.parse(key) as [Rect, Scale, boolean])),
+    planStory(sources, ...(JSON.parse(key) as [Rect, Scale, boolean, boolean])),
   );
   return sources.map((_, index) => (sketch) => {
-    const plan = planOf(JSON.stringify([sketch.area, sketch.scale, sketch.isNarrow]));
-    // Beside the Evidence panel, a fourth column would leave the subject too little room.
-    if (sketch.mayStack && plan.pictures.some(({ users }) => users)) overflow(sketch);
+    const { area, scale, isNarrow, isBesidePanel } = sketch;
+    const plan = planOf(JSON.stringify([area, scale, isNarrow, isBesidePanel]));
+    // A Service or the network needs a fourth column, for which the Evidence panel leaves no room.
+    const needsColumn = plan.pictures.some(({ users }) => users?.role === 'open');
+    if (isBesidePanel && !isNarrow && needsColumn) overflow(sketch);
     else draw(sketch, plan, index);
   });
 }

@@ -1,6 +1,15 @@
 /** Places one whole story on the floor plan. Each place gets the most room that any of its pictures needs. */
 import type { Box } from '../diagram/box.ts';
-import { bottomOf, boundsOf, encloses, inflate, overlaps, type Rect, rect } from '../diagram/geometry.ts';
+import {
+  bottomOf,
+  boundsOf,
+  encloses,
+  inflate,
+  overlaps,
+  type Rect,
+  rect,
+  rightOf,
+} from '../diagram/geometry.ts';
 import type { Density, FloorPicture, PlaceContents } from './picture.ts';
 
 export const FOOTER = 'footer';
@@ -210,6 +219,55 @@ function layOutWide(planner: Planner, body: Rect): number {
   return Math.max(planeHeight + 2 * FLOOR_PADDING, nodesHeight, usersHeight);
 }
 
+/** The wide order in less width: folded nodes are narrow, and users are below them. */
+function layOutBesidePanel(planner: Planner, body: Rect): number {
+  const { pictures, nodes } = planner;
+  const { label } = planner.density.scale;
+  const client = planner.slot((one) => one.client, 0);
+  const selectUsers: Select = (one) => one.users;
+  const hasUsers = planner.weightOf(selectUsers) > 0;
+  const hasOpenNode = nodes.some((select) => planner.weightOf(select) === WEIGHTS.open);
+  const isCalled = pictures.some(({ messages }) => messages.some(({ from }) => from.includes(client.id)));
+  const left = body.x + client.width + label;
+  // The users' requests reach the nodes from the right.
+  const right = rightOf(body) - (hasUsers ? label * 2 : 0);
+  const nodesWidth = hasOpenNode ? (right - left) * 0.46 : label * 9;
+  const outlet = label * (hasOpenNode ? 4 : 2.4);
+  const width = right - nodesWidth - outlet - left;
+  const indent = isCalled ? Math.min(label * 8.5, width * 0.3) : label * 2;
+  const server = planner.slot((one) => one.apiserver, width - indent, 0.4);
+  const selectEtcd: Select = (one) => one.etcd;
+  const etcd = planner.slot(selectEtcd, width, Math.min(2, planner.weightOf(selectEtcd)));
+  // The spare height goes to etcd and to the arrows, not to boxes that have only a note.
+  const lower = planner
+    .row([(one) => one.controllers, (one) => one.scheduler], width)
+    .map((slot) => ({ ...slot, weight: WEIGHTS.idle }));
+  const planeHeight = putRows(
+    planner,
+    [
+      [{ height: 0, weight: 0 }, left, [etcd]],
+      [{ height: label * 3.4, weight: 4 }, left + indent, [server]],
+      [{ height: label * 2.6, weight: 0.5 }, left, lower],
+    ],
+    inflate(body, -FLOOR_PADDING),
+  );
+  const gap = { height: GAP, weight: 0 };
+  const nodesLeft = right - nodesWidth;
+  const users = hasUsers ? [planner.slot(selectUsers, label * 6, 0)] : [];
+  const nodesHeight = putRows(
+    planner,
+    [
+      ...nodes.map((select) => [gap, nodesLeft, [planner.slot(select, nodesWidth)]] as const),
+      [{ height: label * 3, weight: 0 }, nodesLeft, users],
+    ],
+    body,
+  );
+  const level = planner.rects.get(server.id) ?? body;
+  const height = Math.max(client.height, label * 4);
+  planner.put([client], body.x, { y: level.y + (level.height - height) / 2, height });
+  return Math.max(planeHeight + 2 * FLOOR_PADDING, nodesHeight);
+}
+
 /** The same order from top to bottom. The client sits beside the controllers. */
 function layOutNarrow(planner: Planner, body: Rect): number {
   const { label } = planner.density.scale;
@@ -250,7 +308,8 @@ function layOutNarrow(planner: Planner, body: Rect): number {
 export function layOutStory(pictures: readonly FloorPicture[], density: Density, area: Rect): FloorLayout {
   const planner = new Planner(pictures, density);
   const body = { ...area, height: area.height - planner.footer(area) };
-  const height = (density.isNarrow ? layOutNarrow : layOutWide)(planner, body);
+  const sideBySide = density.isBesidePanel ? layOutBesidePanel : layOutWide;
+  const height = (density.isNarrow ? layOutNarrow : sideBySide)(planner, body);
   const { rects, slots } = planner;
   const [first] = pictures;
   const plane = [first?.etcd, first?.apiserver, first?.controllers, first?.scheduler].flatMap(

@@ -8,6 +8,7 @@ import type { Note } from '../shapes/poses/pose.ts';
 export interface Density {
   readonly scale: Scale;
   readonly isNarrow: boolean;
+  readonly isBesidePanel: boolean;
   readonly fold: 0 | 1 | 2 | 3;
 }
 

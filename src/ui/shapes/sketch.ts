@@ -37,8 +37,8 @@ export class Sketch {
   readonly area: Rect;
   readonly scale: Scale;
   readonly isNarrow: boolean;
-  /** The Evidence panel is open, and the stacked form is tried if this one does not fit. */
-  mayStack = false;
+  /** The Evidence panel has taken part of the width. The stacked form is tried if the wide one does not fit. */
+  isBesidePanel = false;
   readonly items: Item[] = [];
   readonly wires: Wire[] = [];
   readonly labels: Item[] = [];

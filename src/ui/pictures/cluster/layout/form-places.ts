@@ -62,7 +62,7 @@ function fittedSketch(draw: Drawing, area: Rect, canvas: Canvas, isWhole = false
       : [false])
     for (const scale of SCALES.slice(Number(isWhole))) {
       const sketch = new Sketch(area, scale, isNarrow);
-      sketch.mayStack = panel !== undefined && !isNarrow && canvasWidth < WIDE_FROM;
+      sketch.isBesidePanel = panel !== undefined && canvasWidth >= NARROW_BELOW && canvasWidth < WIDE_FROM;
       draw(sketch);
       if (fits(sketch)) return sketch;
       if (scale === SCALES.at(-1) && sketch.items.length > 1) smallest ??= sketch;

@@ -261,9 +261,14 @@ function bodyOf(context: Context, tier: Tier, width: number): readonly Child[] {
 
 const isAlwaysUsed = (tier: Tier): boolean => tier === 'etcd' || tier === 'apiserver';
 
-function titleOf({ trace, controller, scale, isNarrow }: Context, tier: Tier, isOpen: boolean): Box {
+function titleOf(
+  { trace, controller, scale, isNarrow, isBesidePanel }: Context,
+  tier: Tier,
+  isOpen: boolean,
+): Box {
   const whole = tier === 'etcd' ? tier : shortNameOf(partsWith(trace, tier)[0] ?? `kube-${tier}`);
-  const name = (isOpen && !isNarrow) || tier === 'apiserver' ? whole : whole.replace(/^kube-/, '');
+  const name =
+    (isOpen && !isNarrow && !isBesidePanel) || tier === 'apiserver' ? whole : whole.replace(/^kube-/, '');
   const own = tier === 'controllers' ? controller?.name : undefined;
   return panelTitle(tier, own ?? name, isOpen ? (scale.subject + scale.label) / 2 : scale.label, {
     colour: isOpen || isAlwaysUsed(tier) ? INK : 'var(--t2)',

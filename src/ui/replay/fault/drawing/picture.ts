@@ -1,5 +1,8 @@
 /** Says what is in each place of a fault's pictures, and which messages pass between them. */
 import { lazy } from '../../../../base/lazy.ts';
+import type { Evidence } from '../../../../protocol/evidence.ts';
+import { KUBECTL } from '../../../cluster-model/components/topology.ts';
+import { quorumSizeOf } from '../../../forms/control-plane/raft/members.ts';
 import { ANYONE, endsOfFault } from '../../../../protocol/fault.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { End, FloorPicture, Message, NotedLink, PictureSource } from '../../../floor-plan/picture.ts';
@@ -43,9 +46,26 @@ function stopsOf({ records = [] }: Context, { stops }: Flow): readonly string[] 
   return last?.startsWith(RECORD) && shown.length > 0 && !shown.includes(last) ? stops.slice(0, 2) : stops;
 }
 
+/** A prediction says if it is kubectl's, and if etcd's majority decides it. */
+function evidenceOf({ trace, health }: Context, { evidence, stops, fate }: Flow): Evidence {
+  if (evidence.kind !== 'inferred') return evidence;
+  const members = partsWith(trace, 'etcd').length;
+  const isStuck = fate === 'late' || fate === 'lost';
+  const isDecided =
+    members > 1 &&
+    stops.some((stop) => roleOf(stop) === 'etcd') &&
+    (!isStuck || health.quorum().length === 0);
+  return {
+    ...evidence,
+    ...(stops[0] === KUBECTL && { sender: KUBECTL }),
+    ...(isDecided && { majority: { needed: quorumSizeOf(members), members } }),
+  };
+}
+
 /** A flow passes through a folded kube-apiserver, and stops at an open replica. */
 function messagesOf(context: Context, flow: Flow): readonly Message[] {
-  const { verb, fate, turn, evidence } = flow;
+  const { verb, fate, turn } = flow;
+  const evidence = evidenceOf(context, flow);
   const stops = stopsOf(context, flow);
   const ends = stops.map((stop) => endOf(context, stop));
   const [from = [], second = [], third] = ends;
@@ -90,7 +110,7 @@ function linksOf(context: Context): readonly NotedLink[] {
 }
 
 function pictureOf(context: Context, nodes: readonly string[]): FloorPicture {
-  const { flows = [], isNarrow } = context;
+  const { flows = [], isNarrow, isBesidePanel } = context;
   return {
     client: clientPlace(context),
     etcd: componentPlace(context, 'etcd'),
@@ -102,7 +122,7 @@ function pictureOf(context: Context, nodes: readonly string[]): FloorPicture {
     footer: (width) => footerBox(context, width),
     links: linksOf(context),
     messages: flows
-      .filter(({ isSecond }) => !(isSecond && isNarrow))
+      .filter(({ isSecond }) => !(isSecond && isNarrow && !isBesidePanel))
       .flatMap((flow) => messagesOf(context, flow)),
   };
 }
