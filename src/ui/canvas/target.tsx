@@ -1,10 +1,12 @@
 /** Makes a shape a button: it can be selected, highlighted, focused and broken. */
-import type { MouseEvent, ReactNode } from 'react';
+import { type MouseEvent, type ReactNode, use } from 'react';
 import { inflate, type Rect } from '../diagram/geometry.ts';
 import { subjectAttribute } from '../kit/subject.ts';
 import { insideOf } from '../session/canvas.ts';
+import { clickedCitationOf } from '../session/citation.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
 import type { Selection } from '../session/state.ts';
+import { EvidencePanelState } from './evidence/panel-link.ts';
 import type { CitedTarget } from './input/open-menu.ts';
 import { pointerHandlers } from './input/pointer-handlers.ts';
 import { useIsCaptionFocus, useIsHighlighted } from './input/use-part.ts';
@@ -30,6 +32,19 @@ interface TargetProps {
   readonly children?: ReactNode;
 }
 
+/** While the Evidence panel is open, only the clicked shape has a ring. Another shape of its object is an echo. */
+function useRing(isSelected: boolean, isCited: boolean): Readonly<Record<'isEcho' | 'hasRing', boolean>> {
+  const isOpen = use(EvidencePanelState) === 'open';
+  const isEcho = useSessionState(
+    (state) =>
+      isSelected &&
+      !isCited &&
+      state.menu === null &&
+      clickedCitationOf(state.selection)?.shape !== undefined,
+  );
+  return { isEcho, hasRing: isCited || (isOpen && isSelected && !isEcho) };
+}
+
 export function Target({
   box,
   radius = 8,
@@ -47,6 +62,7 @@ export function Target({
   const isCited = useSessionState(
     (state) => cited !== undefined && state.menu === null && state.selection?.cited?.shape === cited.shape,
   );
+  const { isEcho, hasRing } = useRing(isSelected, isCited);
   // A node stands for all of its parts.
   const isOpen = useSessionState((state) => {
     const inside = insideOf(state);
@@ -64,7 +80,8 @@ export function Target({
       tabIndex={-1}
       className={css.target}
       aria-pressed={isSelected || isCited}
-      data-cited={isCited || undefined}
+      data-cited={hasRing}
+      data-echo={isEcho}
       aria-current={isOpen ? 'page' : isCurrent ? 'step' : undefined}
       data-lit={isLit || undefined}
       data-focus={
@@ -77,7 +94,7 @@ export function Target({
     >
       <title>{label}</title>
       {children}
-      <rect {...inflate(box, isCited ? 4 : 1)} rx={radius + 1} className={css.outline} />
+      <rect {...inflate(box, hasRing ? 2.75 : 1)} rx={radius + 1} className={css.outline} />
     </g>
   );
 }

@@ -1,6 +1,7 @@
 /** The part of the screen that the picture may use. */
 import { type RefObject, use, useLayoutEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
+import { originOf } from '../session/citation.ts';
 import { clamp, type Size } from '../diagram/geometry.ts';
 import { type ScreenScale, useScreenScale } from '../kit/screen-scale.ts';
 import { useMediaQuery } from '../kit/use-media-query.ts';
@@ -44,10 +45,16 @@ function pictureZoomOf({ width, height }: Size, { pictureMin, pictureMax }: Scre
 
 function usePanel(): Canvas['panel'] {
   const isOpen = use(EvidencePanelState) === 'open';
-  const hasEntry = useStore(heldPictureOf(useSession()), ({ entry }) => entry !== undefined);
+  const session = useSession();
+  const hasEntry = useStore(heldPictureOf(session), ({ entry }) => entry !== undefined);
   // Above a sheet, the Raft diagram needs the height more.
   const etcdFooter = !useMediaQuery(SHEET_QUERY) && hasEntry ? MEMBERS_HEIGHT : 0;
-  return useMemo(() => (isOpen ? { etcdFooter } : undefined), [isOpen, etcdFooter]);
+  const isOfPacket = useSessionState(({ selection }) => {
+    const origin = selection && originOf(selection);
+    const hop = origin?.kind === 'hop' ? session.trace.hopById(Number(origin.id)) : undefined;
+    return hop?.wire === 'packet' || hop?.wire === 'syscall';
+  });
+  return useMemo(() => (isOpen ? { etcdFooter, isOfPacket } : undefined), [isOpen, etcdFooter, isOfPacket]);
 }
 
 export interface Room {

@@ -3,6 +3,7 @@ import { type ReactNode, type RefObject, useMemo } from 'react';
 import { EvidenceLayer } from '../canvas/evidence/evidence-layer.tsx';
 import { useFitted } from '../canvas/evidence/use-fitted.ts';
 import { useHeightAboveSheet } from '../canvas/evidence/use-height-above-sheet.ts';
+import { useRoomForClicked } from '../canvas/evidence/use-room-for-clicked.ts';
 import type { Frame } from '../diagram/frame.ts';
 import type { Size } from '../diagram/geometry.ts';
 import { useAtPlayhead } from '../session/hooks.ts';
@@ -37,7 +38,7 @@ interface ClipFlowProps {
 export function ClipFlow({ root, screen, clip, replaced }: ClipFlowProps) {
   const { frameOn, motionOn, progressAt, occasion, motionInMs, controlsOn } = clip;
   const room = useRoom(root, screen, true, false);
-  const canvas = useStable(room.canvasOf(undefined));
+  const canvas = useRoomForClicked(frameOn, useStable(room.canvasOf(undefined)));
   const held = frameOn(canvas);
   const motion = useMemo(() => motionOn && lazy(() => motionOn(canvas)), [motionOn, canvas]);
   const progress = useAtPlayhead((_, us) => (motion ? progressAt(us) : 1));

@@ -17,7 +17,7 @@ export function selectionFor(trace: TraceWindow, cited: Citation): Selection {
 }
 
 /** The selection from which the panel's links have led to this one. */
-const originOf = (selection: Selection): Selection =>
+export const originOf = (selection: Selection): Selection =>
   selection.from === undefined ? selection : originOf(selection.from);
 
 /** The citation of the shape that was clicked, also after links in the panel have been followed. */

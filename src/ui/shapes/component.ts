@@ -46,7 +46,13 @@ export interface StepStyle extends Fit {
   readonly panel?: { readonly etcdFooter: number } | undefined;
   /** The picture is a strip above the Evidence panel. */
   readonly isLow?: boolean;
+  /** The height to keep free in kube-scheduler while it writes. */
+  readonly scoresHeight?: number;
 }
+
+/** The Evidence panel has taken the width that a roomy step would have. */
+export const isBesidePanel = ({ panel, isRoomy, isStacked, isLow, closeUp }: StepStyle): boolean =>
+  panel !== undefined && !isRoomy && !isStacked && !isLow && !closeUp;
 
 export interface CloseUpStyle extends StepStyle {
   readonly closeUp: CloseUp;

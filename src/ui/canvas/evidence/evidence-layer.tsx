@@ -3,31 +3,42 @@ import { memo, type MouseEvent, use, useEffect, useId, useMemo, useRef, useState
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { jsonEqual } from '../../../kube/json/value.ts';
-import type { Frame } from '../../diagram/frame.ts';
-import { clamp, inflate, type Rect } from '../../diagram/geometry.ts';
+import { isInferred } from '../../../protocol/evidence.ts';
+import type { Frame, Item } from '../../diagram/frame.ts';
+import { bottomOf, clamp, inflate, type Rect } from '../../diagram/geometry.ts';
 import { routeThrough } from '../../diagram/route.ts';
 import { type Path, simplified } from '../../diagram/wiring.ts';
 import { useText } from '../../kit/i18n.ts';
 import { clickedCitationOf, openEvidence } from '../../session/citation.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { usePartNames } from '../../session/use-part-names.ts';
+import { useAppColours } from '../../widgets/objects/app-colour.ts';
 import { FrameView } from '../frame-view.tsx';
 import css from './evidence-layer.module.css';
 import { marksOf } from './marks.ts';
 import { memberLogsIn } from './member-logs.ts';
 import { EvidencePanelState, heldPictureOf } from './panel-link.ts';
-import { type CitedShape, citedShapesOf } from './shapes.ts';
+import { scoreTableIn } from './score-table.ts';
+import { type CitedShape, citedShapesOf, textOf, textsByCard } from './shapes.ts';
 import { type Summary, summaryOf } from './summary.ts';
 
 const EVERYWHERE: Rect = { x: -1e4, y: -1e4, width: 3e4, height: 3e4 };
 /** A smaller shape takes the pointer around it too. */
 const TOUCH_SIZE = 32;
 const TIP_ROOM_IN_PX = 70;
+/** A halo ends where the arrowhead begins. */
+const HEAD_LENGTH = 11;
+/** A lower box is a word without a frame. */
+const WORD_HEIGHT_MAX = 21;
 
 const boxPath = ({ x, y, width, height }: Rect): string => `M${x} ${y}h${width}v${height}h${-width}z`;
 
-const linePath = (paths: readonly Path[]): string =>
-  paths.map((path) => routeThrough(path, 9).pathTo(1)).join('');
+/** Without the last `endLength` of each path. */
+const linePath = (paths: readonly Path[], endLength = 0): string =>
+  paths
+    .map((path) => routeThrough(path, 9))
+    .map(({ pathTo, length }) => pathTo(1 - endLength / length))
+    .join('');
 
 const touchable = (box: Rect): Rect =>
   inflate(box, clamp((TOUCH_SIZE - Math.min(box.width, box.height)) / 2, 0, 6));
@@ -50,23 +61,31 @@ function Tip({ summary, anchor }: { readonly summary: Summary; readonly anchor: 
   );
 }
 
+function Ring({ box, radius }: { readonly box: Rect; readonly radius: number }) {
+  const isWord = box.height <= WORD_HEIGHT_MAX;
+  const gap = isWord ? 2.25 : 2.75;
+  return (
+    <rect {...inflate(box, gap)} rx={isWord ? 4 : radius + gap} className={css.ring} data-word={isWord} />
+  );
+}
+
 /** An arrow's halo leaves out its labels, which get a ring. */
-function Halo({ shape: { paths, labelBoxes, box } }: { readonly shape: CitedShape }) {
+function Halo({ shape: { paths, labelBoxes, box, evidence } }: { readonly shape: CitedShape }) {
   const clip = useId();
-  if (paths.length === 0) return <rect {...inflate(box, 3)} rx={8} className={css.ring} />;
+  if (paths.length === 0) return <Ring box={box} radius={6} />;
   return (
     <>
       <clipPath id={clip}>
         <path d={[EVERYWHERE, ...labelBoxes].map(boxPath).join('')} clipRule="evenodd" />
       </clipPath>
-      <path d={linePath(paths)} className={css.halo} clipPath={`url(#${clip})`} />
+      <path
+        d={linePath(paths, HEAD_LENGTH)}
+        data-hollow={isInferred(evidence)}
+        className={css.halo}
+        clipPath={`url(#${clip})`}
+      />
       {labelBoxes.map((label) => (
-        <rect
-          key={boxPath(label)}
-          {...inflate(label, 3.5)}
-          rx={label.height / 2 + 3.5}
-          className={css.ring}
-        />
+        <Ring key={boxPath(label)} box={label} radius={label.height / 2} />
       ))}
     </>
   );
@@ -142,18 +161,34 @@ function DrawnFields({ frame }: { readonly frame: Partial<Frame> }) {
   );
 }
 
-/** etcd's members, while the panel shows how an entry was replicated. */
-function MemberLogs({ frame }: { readonly frame: Partial<Frame> }) {
-  const entry = useStore(heldPictureOf(useSession()), (picture) => picture.entry);
-  const items = useMemo(() => (entry === undefined ? [] : memberLogsIn(frame, entry)), [frame, entry]);
+/** An inset is called by its first line, without its numbers. */
+function withHeadingOnly(shape: CitedShape, items: readonly Item[]): CitedShape {
+  const texts = textsByCard(items).get(shape.id) ?? [];
+  const heading = texts.filter(({ rect }) => rect.y < bottomOf(texts[0]?.rect ?? rect) - 2);
+  return { ...shape, label: { number: '', text: heading.map(textOf).join(' ') } };
+}
+
+/** kube-scheduler's scores, and etcd's members while the panel shows how an entry was replicated. */
+function Insets({ frame }: { readonly frame: Partial<Frame> }) {
+  const t = useText();
+  const session = useSession();
+  const colourOf = useAppColours();
+  const entry = useStore(heldPictureOf(session), (picture) => picture.entry);
+  const items = useMemo(
+    () => [
+      ...scoreTableIn(frame, session.trace, colourOf, t),
+      ...(entry === undefined ? [] : memberLogsIn(frame, entry)),
+    ],
+    [frame, session, colourOf, t, entry],
+  );
   if (items.length === 0) return null;
   return (
-    <g data-member-logs>
+    <g data-insets>
       <g aria-hidden>
         <FrameView frame={{ items }} />
       </g>
       {citedShapesOf({ items }, false).map((shape) => (
-        <ShapeButton key={shape.id} shape={shape} />
+        <ShapeButton key={shape.id} shape={withHeadingOnly(shape, items)} />
       ))}
     </g>
   );
@@ -181,7 +216,7 @@ export const EvidenceLayer = memo(({ frame, hasTargets = false, isOverlay = fals
       {shapes.map((shape) => (
         <ShapeButton key={shape.id} shape={shape} />
       ))}
-      {panel === 'open' && !isOverlay && <MemberLogs frame={frame} />}
+      {panel === 'open' && !isOverlay && <Insets frame={frame} />}
     </g>
   );
 });

@@ -70,13 +70,18 @@ function labelOf(texts: readonly Item[], isArrow: boolean): ShapeLabel {
   };
 }
 
+const MESSAGES = 'events:';
+
+/** Whether a shape's id is that of an arrow of recorded messages. */
+export const isArrowId = (id: string): boolean => id.startsWith(MESSAGES);
+
 /** The legs of one message are one arrow. Other evidence, such as a kernel's state, may be shared by unrelated ones. */
 function arrowsOf(wires: readonly Wire[]): readonly Arrow[] {
   const arrows = new Map<string, Arrow>();
   for (const { id: wireId, evidence, points, target } of wires.filter(isCited)) {
     const path = simplified(points);
     if (path.length < 2 || target?.kind === 'link') continue;
-    const id = evidence.kind === 'observed' ? `events:${evidence.events.join()}` : wireId;
+    const id = evidence.kind === 'observed' ? MESSAGES + evidence.events.join() : wireId;
     const arrow = arrows.get(id) ?? { id, evidence, paths: [], labels: [] };
     arrow.paths.push(path);
     arrows.set(id, arrow);

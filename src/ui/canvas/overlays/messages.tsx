@@ -120,6 +120,7 @@ function Message({
           tabIndex={-1}
           className={css.target}
           aria-pressed={isSelected}
+          data-cited={isSelected}
           aria-current={isCurrent ? 'step' : undefined}
           data-hop={hop.id}
           data-focus={`hop:${hop.id}`}

@@ -27,6 +27,8 @@ const GATES = ['authentication', 'authorization', 'admission'] as const;
 const STORAGE = PURPOSES.storage.colour;
 /** Between more members than this, there is no room for Raft's arrows. */
 const SPACED_MEMBERS_MAX = 3;
+/** Only beside the Evidence panel is a compact etcd this wide. */
+const SPACED_WIDTH_MIN = 160;
 const SLOTS_MAX = 8;
 const NAME_LETTERS_MAX = 22;
 
@@ -169,7 +171,8 @@ function drawRaft(
 
 function drawMembers(area: Rect, site: Site, painter: Painter): void {
   const { members } = painter.pose;
-  const isSpaced = members.length <= SPACED_MEMBERS_MAX && !painter.plan.isCompact;
+  const isSpaced =
+    members.length <= SPACED_MEMBERS_MAX && (!painter.plan.isCompact || area.width >= SPACED_WIDTH_MIN);
   const gap = isSpaced ? 36 : 4;
   const width = Math.min(84, (area.width + gap) / members.length - gap);
   const left = area.x + (area.width - members.length * (width + gap) + gap) / 2;

@@ -28,6 +28,7 @@ import { nodeId } from '../../shapes/things/node.ts';
 import { recordId } from '../../shapes/things/record.ts';
 import type { Canvas } from '../canvas-size.ts';
 import { withDecisionMarks } from './decision-marks.ts';
+import { besideDotted } from './idle-pieces.ts';
 import { type Places, placesOf } from './places.ts';
 import { Ports } from './ports.ts';
 import { actionWires, callWires } from './runtime-calls.ts';
@@ -218,7 +219,7 @@ export function layout(pose: Pose, area: Canvas): Frame {
       (item) => !isStation(item) && !isCargo(item),
     ),
     wires: [
-      ...idleWires(ports),
+      ...(style.panel ? besideDotted(idleWires(ports), trails.wires) : idleWires(ports)),
       ...links,
       ...trails.wires,
       ...actionWires(ports),

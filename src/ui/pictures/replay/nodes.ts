@@ -94,7 +94,7 @@ function withCells(
 }
 
 /** Beside the control plane, an opened node may be wider than `room`. */
-function nodesWithPods({ pose: { nodes }, scale, cues, isStacked }: StepStyle, room: Size): Box {
+function nodesWithPods({ pose: { nodes }, scale, cues, isStacked, panel }: StepStyle, room: Size): Box {
   const build = (fold: Fold): Box => {
     const kept = nodes
       .filter((node) => fold[rankOf(node)] !== 'cell')
@@ -103,6 +103,7 @@ function nodesWithPods({ pose: { nodes }, scale, cues, isStacked }: StepStyle, r
     const style = {
       scale,
       cue: cues.nodes,
+      isPanelOpen: panel !== undefined,
       cellSize: isStacked || fold === LAST ? 12 : kept.length > 0 ? 18 : 25,
       width: isStacked
         ? Math.floor((room.width + scale.gap) / Math.max(1, kept.length)) - scale.gap

@@ -4,7 +4,7 @@ import type { Size } from '../../diagram/geometry.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { cheapest } from '../../diagram/wiring.ts';
 import { centred, type Fit, LARGE, MEDIUM, SMALL, word } from '../../shapes/basics.ts';
-import { type CloseUpStyle, isCloseUp, type StepStyle } from '../../shapes/component.ts';
+import { type CloseUpStyle, isBesidePanel, isCloseUp, type StepStyle } from '../../shapes/component.ts';
 import {
   clientBox,
   controlPlanes,
@@ -28,6 +28,8 @@ const LOW_BELOW_HEIGHT = 300;
 /** The page's buttons lie above the folded control plane. */
 const CORNER_HEIGHT_MIN = 44;
 const FOLDED_PLANE_WIDTH = 250;
+/** Beside the Evidence panel, a picture of at least `fromHeight` has room for a header and three nodes' scores. */
+const SCORES = { height: 92, fromHeight: 440 } as const;
 
 export interface Places {
   readonly root: Box;
@@ -59,7 +61,10 @@ function requestBoxes({ closeUp, scale }: StepStyle, nodeWidth: number): readonl
   ];
 }
 
-function hasClient({ pose, closeUp, fold, isRoomy }: StepStyle): boolean {
+function hasClient(style: StepStyle): boolean {
+  const { pose, closeUp, fold, isRoomy } = style;
+  // The Evidence panel takes the place of the terminal, which is the client in a narrow picture.
+  if (isBesidePanel(style)) return true;
   if (isRoomy || !closeUp) return isRoomy;
   const { draft } = closeUp;
   return draft?.to === 'sender'
@@ -70,7 +75,7 @@ function hasClient({ pose, closeUp, fold, isRoomy }: StepStyle): boolean {
 /** The nodes' width, and the gutters on either side of the control plane. */
 function columnsOf(style: StepStyle, room: Size): readonly [nodes: number, left: number, right: number] {
   const { pose, closeUp, isRoomy } = style;
-  if (!closeUp) return [nodesWidthOf(style), isRoomy ? 16 : 0, isRoomy ? 50 : 36];
+  if (!closeUp) return [nodesWidthOf(style), isRoomy ? 16 : isBesidePanel(style) ? 8 : 0, isRoomy ? 50 : 36];
   const widthOf = (share: number) => Math.floor(room.width * share);
   if (closeUp.draft && closeUp.draft.to !== 'sender')
     return isRoomy ? [widthOf(0.12), 100, 30] : [widthOf(0.17), 18, 30];
@@ -96,7 +101,7 @@ function* beside(style: StepStyle, room: Size, corner: Size): Generator<Sections
   const below = centred({ gap: 4 }, ...request);
   const isAtClient = card !== undefined && closeUp?.draft?.place === 'client' && below.width <= card.width;
   const client = isAtClient ? column({ gap: 14 }, row({ height: below.height }), card, below) : card;
-  const left = Math.max((card?.width ?? 0) + gutter, card && !closeUp ? corner.width : 0);
+  const left = Math.max((card?.width ?? 0) + gutter, card && !closeUp && style.isRoomy ? corner.width : 0);
   const nodes = nodesColumn(style, { ...room, width: nodeWidth }, isAtClient ? [] : request);
   // An opened node may be wider than its column.
   const width = room.width - left - between - (closeUp ? nodeWidth : nodes.width);
@@ -180,6 +185,9 @@ const LOW_FIT: Fit = { scale: SMALL, fold: 0, isRoomy: false, isStacked: false }
 const isLowOn = ({ width, height, panel }: Canvas): boolean =>
   panel !== undefined && width < BESIDE_FROM_WIDTH && height < LOW_BELOW_HEIGHT;
 
+const scoresHeightOf = ({ height, panel }: Canvas, { isStacked }: Fit): number =>
+  panel && !isStacked && height - panel.etcdFooter >= SCORES.fromHeight ? SCORES.height : 0;
+
 const sectionsFor = ({ isLow, isStacked }: StepStyle) => (isLow ? low : isStacked ? stacked : beside);
 
 /** The fits to try, best first. */
@@ -226,6 +234,7 @@ export function placesOf(whole: Pose, area: Canvas): Places {
       width: room.width,
       panel,
       isLow,
+      scoresHeight: scoresHeightOf(area, fit),
     };
     const firstFittingOf = (own: StepStyle): Places | undefined => {
       const opened = isCloseUp(own) && aroundOpened(own, room, corner);
@@ -251,6 +260,6 @@ export function placesOf(whole: Pose, area: Canvas): Places {
     }
     return alone;
   }
-  if (panel?.etcdFooter) return placesOf(whole, { ...area, panel: { etcdFooter: 0 } });
+  if (panel?.etcdFooter) return placesOf(whole, { ...area, panel: { ...panel, etcdFooter: 0 } });
   return cheapest(tried, excessOf);
 }

@@ -4,7 +4,7 @@ import type { Wire } from '../../diagram/frame.ts';
 import { bottomOf, centreOf, clamp, point, type Rect, rightOf } from '../../diagram/geometry.ts';
 import { CHANGE_SHARE } from '../../diagram/tween.ts';
 import type { Path } from '../../diagram/wiring.ts';
-import { ELBOW, podsId } from '../../shapes/nodes/acting-node.ts';
+import { ELBOW, podsId, shaftId } from '../../shapes/nodes/acting-node.ts';
 import type { CloseUp, RuntimeView } from '../../shapes/poses/close-up-pose.ts';
 import { TONES } from '../../shapes/basics.ts';
 import { partId } from '../../shapes/card.ts';
@@ -70,9 +70,12 @@ export const actionWires = (ports: Ports): readonly Wire[] =>
     const [kubelet, pods] = [ports.rectOf(partId(`kubelet/${name}`)), ports.find(podsId(name))];
     if (action === undefined || pods === undefined) return [];
     const [x, { y }, cue] = [rightOf(kubelet), centreOf(kubelet), ports.style.cues.nodes];
+    const shaft = ports.find(shaftId(name));
+    const turnX = shaft ? centreOf(shaft).x : x + ELBOW;
+    const start = shaft ? [point(turnX, bottomOf(kubelet))] : [point(x, y), point(turnX, y)];
     return {
       id: `action:${name}:${action.text}`,
-      points: [point(x, y), point(x + ELBOW, y), point(x + ELBOW, pods.y + 4)],
+      points: [...start, point(turnX, pods.y + 4)],
       colour: CALL,
       width: 2.5,
       evidence: action.evidence,

@@ -18,6 +18,7 @@ import { cheapest, costOf, countHits, type Path, segmentsOf, simplified } from '
 import type { Trail } from '../../shapes/poses/pose.ts';
 import { apiserverTitle } from '../../shapes/control-plane/apiserver.ts';
 import { BOUNDARY } from '../../shapes/control-plane/etcd.ts';
+import { isBesidePanel } from '../../shapes/component.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { recordId } from '../../shapes/things/record.ts';
 import type { Ports } from './ports.ts';
@@ -40,6 +41,9 @@ type Leg = Pick<Route, 'path' | 'forks' | 'bracket' | 'penalty'>;
 /** Half the distance between a watch and a status on their way to a node. */
 const PAIR_OFFSET = 8;
 const SHIFTS = [0, 40, -40, 80, -80, 130, -130, 180, -180];
+
+/** While the Evidence panel is open, an arrow stops outside the ring of a clicked record. */
+const RING_ROOM = 4;
 
 const FORKS_MAX = 6;
 /** A bracket is better than a fork that crosses two links, and both are better than reaching one record of several. */
@@ -153,7 +157,7 @@ function candidatesOf(
   obstacles: readonly Rect[],
   previous: Route | undefined,
 ): readonly Route[] {
-  const { apiserver } = ports;
+  const { apiserver, style } = ports;
   const [client] = ports.entry('client');
   // A sheet is reached through its row.
   const drawn = keys
@@ -166,13 +170,14 @@ function candidatesOf(
   const etcd = ports.rectOf('etcd');
   // A watch event that follows its write branches off where the write passes kube-apiserver.
   const fork = place === 'nodes' ? previous?.path.filter(({ y }) => y === ports.busY) : undefined;
-  const [records, sender] = [[...new Set(drawn)], ports.rectOf(place)];
+  const ringed = (record: Rect) => (style.panel ? inflate(record, RING_ROOM) : record);
+  const [records, sender] = [[...new Set(drawn)].map(ringed), ports.rectOf(place)];
   const legs: readonly Leg[] =
     previous && fork
       ? [{ path: [point(Math.max(previous.hub.x, ...fork.map(({ x }) => x)), ports.busY)] }]
       : [
           ...(kind === 'write' && records.length > 1 ? groupLegs(ports, records, obstacles, sender) : []),
-          ...(lowest.length > 0 ? lowest : [etcd])
+          ...(lowest.length > 0 ? lowest.map(ringed) : [etcd])
             .flatMap((record) => recordLegs(ports, record, sender.x + 14))
             .map((path) => ({ path, penalty: PENALTIES.partial })),
         ];
@@ -186,10 +191,10 @@ function candidatesOf(
     });
     if (place === 'apiserver') return [route([], point(hub.x, bottomOf(etcd) - 16))];
     if (place === 'client') return [route([client], point((client.x + apiserver.x) / 2, hub.y))];
-    if (place === 'nodes')
-      return [route([point(rightOf(apiserver), hub.y)], point(rightOf(apiserver) + 7 + width / 2, hub.y))];
+    const outlet = point(rightOf(apiserver) + (isBesidePanel(style) ? 24 : 7) + width / 2, hub.y);
+    if (place === 'nodes') return [route([point(rightOf(apiserver), hub.y)], outlet)];
     return SHIFTS.map((shift) => ports.down(place, hub.x + shift)).map((rest) =>
-      route(rest, point((rest[1] as Point).x, (rest[1] as Point).y - 3)),
+      route(rest, point((rest[1] as Point).x, (rest[1] as Point).y - (style.panel ? 0 : 3))),
     );
   });
 }

@@ -24,6 +24,7 @@ import {
   card,
   cardOf,
   type CloseUpStyle,
+  isBesidePanel,
   isCloseUp,
   panelOptions,
   type StepStyle,
@@ -37,6 +38,8 @@ import { decidingTarget, feedbackBox, resultBox, VIEW_SURFACE } from '../schedul
 import { WELL_SURFACE } from '../nodes/track.ts';
 import { trailLabel } from '../trail-label.ts';
 
+export const SCORES_SLOT = 'scores-slot';
+
 /** A card that is only as large as its contents, which leaves the room to the records. */
 function compactCard(id: Exclude<Place, 'nodes'>, style: StepStyle, isIcon = false): Box {
   const { pose, scale } = style;
@@ -44,6 +47,9 @@ function compactCard(id: Exclude<Place, 'nodes'>, style: StepStyle, isIcon = fal
   const own = { ...panelOptions(id, view, style), padding: [scale.gap + 2, scale.padding] } as const;
   if (isIcon) return centred(own, icon(id, scale.label, QUIET), fault !== undefined && failureMark(14));
   if (id === 'controllers' || inside) return card(id, style, { ...own, grow: 1, justify: 'centre' });
+  const isWriting = pose.trails.some(({ place, kind }) => place === id && kind === 'write');
+  if (id === 'scheduler' && isWriting && style.scoresHeight)
+    return card(id, style, own, row({ id: SCORES_SLOT, grow: 1, height: style.scoresHeight }));
   const isActive = view.emphasis === 'subject';
   const colour = isActive ? INK : QUIET;
   return (style.isLow ? row : centred)(
@@ -70,7 +76,7 @@ export const longestWordOf = (command: string): number =>
 export function clientBox(style: StepStyle): Box {
   if (!isCloseUp(style)) {
     const box = compactCard('client', { ...style, width: 0 });
-    return { ...box, width: Math.max(box.width, 98), height: 80 };
+    return { ...box, width: Math.max(box.width, isBesidePanel(style) ? 0 : 98), height: 80 };
   }
   const { pose, closeUp, scale, width, isStacked, fold } = style;
   const { command } = closeUp;
@@ -103,11 +109,12 @@ function insetFor(place: Place, style: StepStyle): number {
   const { trails, passage, client } = pose;
   const verbs = trails.filter((trail) => trail.place === place).map(({ verb }) => verb);
   if (passage && place === 'client' && scale !== SMALL) verbs.push(passage.request);
+  const tight = isBesidePanel(style) ? 36 : 14;
   return Math.max(
     (place === 'client' ? plan?.inlet : plan?.outlet) ?? 0,
     isRoomy && !passage && (place === 'client' || !client.terminal) ? 124 : 14,
     ...verbs.map(
-      (verb) => trailLabel(0, verb, INK, scale, undefined).width + (passage ? 24 : isRoomy ? 4 : 14),
+      (verb) => trailLabel(0, verb, INK, scale, undefined).width + (passage ? 24 : isRoomy ? 4 : tight),
     ),
   );
 }
@@ -121,10 +128,9 @@ const smallClient = (style: StepStyle, isIcon: boolean): Box =>
 
 /** kube-apiserver between the labels of its trails. In a full row, their margins pay for the client's icon. */
 function middleRow(style: StepStyle): Box {
-  const { pose, isRoomy, isStacked, isLow, panel } = style;
+  const { pose, isRoomy, isStacked, isLow } = style;
   const has = (wanted: Place) => pose.trails.some(({ place }) => place === wanted);
-  // The Evidence panel takes the place of the terminal, which is the client in a narrow picture.
-  const hasClient = !isRoomy && (has('client') || (panel !== undefined && !isStacked && !isLow));
+  const hasClient = !isRoomy && !isBesidePanel(style) && has('client');
   const isFull = hasClient && isStacked && (pose.passage !== undefined || has('nodes'));
   const inset = (place: Place) => row({ width: insetFor(place, style) - (isFull ? 9 : 0) });
   return row(
@@ -221,10 +227,12 @@ function gapsOf({
   isRoomy,
   isLow,
   plan,
+  panel,
 }: StepStyle): readonly [number, number] {
   const isBelow = ({ place }: Trail) => place === 'scheduler' || place === 'controllers';
-  const below = trails.some(isBelow) ? scale.subject * 1.4 + 22 : scale.label;
-  if (isLow) return [12, trails.some(isBelow) ? 38 : 12];
+  // A clicked label has a ring.
+  const below = trails.some(isBelow) ? scale.subject * 1.4 + (panel ? 26 : 22) : scale.label;
+  if (isLow) return [10, trails.some(isBelow) ? 40 : 12];
   if (!closeUp) return [scale.label + 2, Math.max(below, plan?.gapBelow ?? 0)];
   const gapOf = (hasLabel: boolean) =>
     hasLabel || (fold === 0 && isRoomy) ? scale.label + (fold === 2 ? 16 : 28) : 22 - fold * 7;

@@ -290,6 +290,8 @@ function suits({ namedMax, cards }: TreeFold, { controllers, records }: Pose): b
 
 /** Each form is tried with whole names first, as large as they fit. */
 const ZOOMS = [1.3, 1.15, 1];
+/** While the Evidence panel is open, there is room between records for the ring of a clicked one. */
+const RINGED_GAP = 9;
 
 const longRootOf = ([root, other]: readonly RecordView[]): RecordView | undefined =>
   !other && root?.wholeName && root.name.includes('…') ? { ...root, fullName: root.wholeName } : undefined;
@@ -300,7 +302,8 @@ function* treeCards(style: StepStyle): Generator<Box> {
   const isSteady = pose.controllers.inside?.kind === 'limits';
   const [whole, short] = [renamed(pose.records, true), renamed(pose.records, false)];
   const long = isSteady ? undefined : longRootOf(short);
-  for (const fold of folds.filter((one) => suits(one, pose))) {
+  const spaced = (fold: TreeFold): TreeFold => (style.panel ? { ...fold, gap: RINGED_GAP } : fold);
+  for (const fold of folds.filter((one) => suits(one, pose)).map(spaced)) {
     // A record that opens is enlarged anyway.
     const isOpen = fold.opens && flatten(whole).length === 1;
     const mayZoom = style.panel ? scale !== SMALL : scale === LARGE;
@@ -321,15 +324,21 @@ function* lowCards(style: StepStyle): Generator<Box> {
   const view = { ...cardOf('etcd', pose), emphasis: 'subject' } as const;
   const title = titleTarget('etcd', view, cardHeader(view, scale, Number.POSITIVE_INFINITY));
   const own = { ...panelOptions('etcd', view, style), grow: 4, gap: 2 };
+  const larger = { ...roomy(scale, 1.15), lettersMax: scale.lettersMax };
+  const sizes = [
+    { size: { ...larger, gap: 6 }, gap: RINGED_GAP },
+    { size: larger, gap: scale.gap },
+    { size: scale, gap: scale.gap },
+  ];
   for (const fold of [...INDENTED.slice(0, 1), ...SUBJECTS.slice(1), ...SUBJECTS.slice(0, 1)])
-    for (const size of [{ ...roomy(scale, 1.15), lettersMax: scale.lettersMax }, scale]) {
+    for (const { size, gap } of sizes) {
       // A trail forks to its records on their right.
       const tree = row(
         { grow: 1, justify: 'centre' },
-        recordTree(pose.records, fold, size, cues.records),
-        row({ width: 20 }),
+        recordTree(pose.records, { ...fold, gap }, size, cues.records),
+        row({ width: 14 }),
       );
-      yield row({ ...own, align: 'stretch' }, column({}, title), tree);
+      yield row({ ...own, align: 'stretch', gap: RINGED_GAP }, column({}, title), tree);
       yield column(own, row({}, title), tree);
     }
 }

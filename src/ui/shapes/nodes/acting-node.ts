@@ -16,6 +16,9 @@ export const hasActingKubelet = ({ agent, pods, barrier }: NodeView): boolean =>
 
 export const podsId = (node: string): string => `pods:${node}`;
 
+/** The room of an arrow that points straight down from a kubelet. */
+export const shaftId = (node: string): string => `shaft:${node}`;
+
 /** The kubelet, what it does, and below it the Pods that it does it to. */
 export function actingNodeBox(node: NodeView, isFull: boolean, style: NodeStyle): Box {
   const { name, pods, action } = node;
@@ -38,6 +41,12 @@ export function actingNodeBox(node: NodeView, isFull: boolean, style: NodeStyle)
   const ready =
     named.every(({ state }) => state === 'ready') &&
     row({ gap: 2 }, icon('good', SMALL.label, TONES.good), bold('Ready', SMALL.label, TONES.good));
+  const label = action && { ...bold(action.text, scale.label), evidence: action.evidence };
+  // While the Evidence panel is open, a hollow arrow is long enough to be looked at, and has its label beside it.
+  const shaft =
+    style.isPanelOpen === true &&
+    isInferred(action?.evidence) &&
+    row({ grow: 1, height: 26, cue }, row({ id: shaftId(name), width: 4 * ELBOW }), label);
   return column(
     { ...nodeOptions(node), grow: 1, width: style.width, padding: [scale.gap, scale.padding], gap: 3 },
     row(
@@ -50,15 +59,16 @@ export function actingNodeBox(node: NodeView, isFull: boolean, style: NodeStyle)
     row(
       { gap: 2 * ELBOW },
       kubelet,
-      action !== undefined &&
+      !shaft &&
+        label &&
         firstFitting([ready, false] as const, { width: width - kubelet.width - 2 * ELBOW }, (mark) =>
-          row({ gap: 6, cue }, { ...bold(action.text, scale.label), evidence: action.evidence }, mark),
+          row({ gap: 6, cue }, label, mark),
         ),
     ),
     column(
       { grow: 1 },
       // A hollow arrow needs a shaft, so it gets some of the spare height.
-      isInferred(action?.evidence) && row({ grow: 0.22 }),
+      shaft || (isInferred(action?.evidence) && row({ grow: 0.22 })),
       column(
         { id: podsId(name), grow: 1, padding: [4, 0], gap: 4 },
         ...rows.children.map((one) => ({ ...one, grow: 1 })),

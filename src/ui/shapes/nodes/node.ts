@@ -45,6 +45,7 @@ export interface NodeStyle {
   readonly width: number;
   readonly cellSize: number;
   readonly cue: number;
+  readonly isPanelOpen?: boolean;
 }
 
 /** Leaves room for the kubelet, which sits on the left edge. */

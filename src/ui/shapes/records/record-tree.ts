@@ -15,6 +15,8 @@ export interface TreeFold {
   readonly isIndented?: boolean;
   /** A record that is alone may be enlarged. */
   readonly opens?: boolean;
+  /** Between records, if it is not the scale's. */
+  readonly gap?: number;
 }
 
 export const INDENT = 18;
@@ -42,6 +44,7 @@ interface Siblings {
 }
 
 export function recordTree(records: readonly RecordView[], fold: TreeFold, scale: Scale, cue: number): Box {
+  const { gap = scale.gap } = fold;
   const widths: number[] = [];
   const isAlone = fold.opens && flatten(records).length === 1;
   // The claims of several Pods are lines, as their Pods are.
@@ -100,12 +103,12 @@ export function recordTree(records: readonly RecordView[], fold: TreeFold, scale
   const boxOf = ({ named, folded }: Siblings, depth: number): Box | false =>
     (named.length > 0 || folded) &&
     column(
-      { gap: scale.gap, grow: Number(fold.isIndented === true && depth > 0) },
+      { gap, grow: Number(fold.isIndented === true && depth > 0) },
       folded,
       ...named.map(({ box, children }) => {
         const below = boxOf(children, depth + 1);
         return fold.isIndented
-          ? column({ gap: scale.gap }, box, below && row({}, row({ width: INDENT }), below))
+          ? column({ gap }, box, below && row({}, row({ width: INDENT }), below))
           : row({ gap: scale.subject * 2 }, { ...box, width: widths[depth] ?? 0 }, below);
       }),
     );

@@ -15,7 +15,7 @@ import { stripHeightOf, stripItems } from '../../../shapes/strip-items.ts';
 import type { TimeStrip } from '../../../cluster-model/history/strip.ts';
 import { type Canvas, MARGIN } from '../../canvas-size.ts';
 import { placeCluster, type Placed } from './cluster-places.ts';
-import { clusterWires } from './cluster-wires.ts';
+import { clusterWires, portItems } from './cluster-wires.ts';
 import { type PlacedForm, placeForm } from './form-places.ts';
 import { withPremises } from './premise-marks.ts';
 import { Routes } from './routes.ts';
@@ -113,7 +113,7 @@ export function clusterFrameOf(
         size: placed.size,
         items: items.filter((item) => !isGate(item)),
         wires,
-        labels: [...items.filter(isGate), ...kubelets(routes, pose)],
+        labels: [...items.filter(isGate), ...kubelets(routes, pose), ...portItems(routes)],
       },
       pose.premises,
     ),

@@ -18,7 +18,7 @@ import {
 import { etcdCard } from '../../../shapes/control-plane/etcd-card.ts';
 import { NODE_CARD_MIN } from '../../../shapes/nodes/node-card.ts';
 import { trafficBox } from '../../../shapes/traffic.ts';
-import { type Canvas, MARGIN } from '../../canvas-size.ts';
+import { type Canvas, MARGIN, type OpenPanel } from '../../canvas-size.ts';
 import { nodeGrid } from './node-grid.ts';
 
 /** `wide` has columns for the clients and the traffic. `stacked` has the nodes below the control plane. */
@@ -28,6 +28,8 @@ export interface Placed {
   readonly items: readonly Item[];
   readonly size: Size;
   readonly arrangement: Arrangement;
+  /** `isOfPacket` is set only if the packets have got their wide lane. */
+  readonly panel?: OpenPanel | undefined;
 }
 
 const GUTTER = { wide: 52, compact: 38, stacked: 26 } as const;
@@ -38,10 +40,15 @@ const BUTTONS_HEIGHT = 72;
 const PLANE_HEIGHT_MIN = 114;
 const CLIENTS_WIDTH = { usual: 140, subject: 210, submit: 200 } as const;
 const TRAFFIC = { width: 184, lowWidth: 150, lane: 40, lowLane: 20 } as const;
+/** While the Evidence panel shows a packet. */
+export const PACKET_ROOM = { lane: 134, gap: 40, plane: 279 } as const;
 const NODES_WIDTH_MIN = { usual: 150, subject: 290 } as const;
 
 export const arrangementOf = ({ width, height }: Size): Arrangement =>
   width >= 1060 ? 'wide' : width >= 600 || (width >= 480 && height < 560) ? 'compact' : 'stacked';
+
+const hasPacketLane = (canvas: Canvas): boolean =>
+  canvas.panel?.isOfPacket === true && canvas.width >= 700 && arrangementOf(canvas) === 'compact';
 
 const isSubject = ({ emphasis }: { readonly emphasis: Emphasis }): boolean => emphasis === 'subject';
 
@@ -208,19 +215,22 @@ function besideBox(
   attempt: Attempt,
   arrangement: 'wide' | 'compact',
   zoom: number,
+  isOfPacket: boolean,
 ): Box {
   const { scale } = attempt;
   const side = arrangement === 'wide' && sideBox(pose, scale, area.height);
   const below = side ? undefined : trafficRow(pose, scale, area.width);
   // The gaps grow with the zoom, so that a node stays where the user has zoomed to.
-  const lane = side ? (TRAFFIC.lane + side.width) * zoom - side.width : (below ? TRAFFIC.lowLane : 12) * zoom;
-  const gap = below ? (below.height + TRAFFIC.lowLane) * zoom - below.height : 0;
+  const lowLane = isOfPacket ? PACKET_ROOM.lane : below ? TRAFFIC.lowLane : 12;
+  const lane = side ? (TRAFFIC.lane + side.width) * zoom - side.width : lowLane * zoom;
+  const lowGap = isOfPacket ? PACKET_ROOM.gap : TRAFFIC.lowLane;
+  const gap = below ? (below.height + lowGap) * zoom - below.height : 0;
   const height = area.height - (below ? below.height + gap : 0);
   const shared = area.width - GUTTER[arrangement] * zoom - lane - (side ? side.width : 0);
   const least = NODES_WIDTH_MIN[pose.nodes.some(isSubject) ? 'subject' : 'usual'];
   const plane = planeBox(
     pose,
-    { ...attempt, width: planeWidthOf(pose, shared, zoom) },
+    { ...attempt, width: isOfPacket ? PACKET_ROOM.plane * zoom : planeWidthOf(pose, shared, zoom) },
     { width: shared - least, height },
     arrangement === 'compact',
   );
@@ -313,13 +323,14 @@ function placeAround(pose: ClusterPose, canvas: Canvas, isBeside: boolean): Plac
   const root = firstFitting(attemptsOf(pose, arrangement), area, (attempt) =>
     arrangement === 'stacked'
       ? stackedBox(pose, area, attempt, zoom)
-      : besideBox(pose, area, attempt, arrangement, zoom),
+      : besideBox(pose, area, attempt, arrangement, zoom, hasPacketLane(canvas)),
   );
   const taken = rect(left, top, Math.max(area.width, root.width), Math.max(area.height, root.height));
   const items = arrange(root, taken);
   const buttonsBottom = canvas.hasButtons ? (corner.height + BUTTONS_HEIGHT) * zoom : 0;
   return {
     arrangement,
+    panel: canvas.panel && { ...canvas.panel, isOfPacket: hasPacketLane(canvas) },
     size: { width: rightOf(taken) + MARGIN, height: bottomOf(taken) + MARGIN },
     items: [
       ...(arrangement === 'wide'
@@ -361,7 +372,7 @@ export function placeCluster(pose: ClusterPose, canvas: Canvas): Placed {
   const sides = spare >= 1000 || spare === width ? [true] : spare >= 560 ? [false, true] : [false];
   const excessOf = ({ size }: Placed) => Math.max(size.width / width, size.height / height) / zoom;
   const tried: Placed[] = [];
-  for (const isClosed of [false, true])
+  for (const isClosed of hasPacketLane(canvas) ? [true] : [false, true])
     for (const isBeside of sides) {
       const placed = placeAround(isClosed ? closed(pose) : pose, canvas, isBeside);
       if (excessOf(placed) < 1.001) return placed;

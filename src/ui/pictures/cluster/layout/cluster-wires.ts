@@ -1,5 +1,6 @@
 /** The wires of the whole cluster: its links, the lines from Services to their endpoints, and a step's arrows. */
 
+import { placeAt, row } from '../../../diagram/box.ts';
 import { elbowBetween } from '../../../diagram/elbow.ts';
 import type { Item, Wire } from '../../../diagram/frame.ts';
 import {
@@ -14,9 +15,15 @@ import {
 import { MOVED_AT } from '../../../diagram/tween.ts';
 import { cheapest, costOf, type Path, simplified } from '../../../diagram/wiring.ts';
 import type { Pair } from '../../../cluster-model/components/severed.ts';
-import { cardOfNode, ETCD, isNodeCard } from '../../../cluster-model/components/topology.ts';
+import {
+  cardOfNode,
+  CONTROLLERS,
+  ETCD,
+  isNodeCard,
+  SCHEDULER,
+} from '../../../cluster-model/components/topology.ts';
 import type { ClusterPose } from '../../../shapes/poses/cluster-pose.ts';
-import { LINE, tint } from '../../../shapes/basics.ts';
+import { GROUND, LINE, QUIET, surface, tint } from '../../../shapes/basics.ts';
 import { partId } from '../../../shapes/card.ts';
 import { NODE_CARD_MIN } from '../../../shapes/nodes/node-card.ts';
 import { serviceId } from '../../../shapes/traffic.ts';
@@ -25,6 +32,7 @@ import type { Routes } from './routes.ts';
 
 const LINED_SERVICES_MAX = 4;
 const BEAM_WIDTH = 5;
+const PORT_SIZE = 9;
 
 export const linkWire = (id: string, kind: string, points: Path, pairs: readonly Pair[]): Wire => ({
   id: `wire:${id}`,
@@ -33,6 +41,20 @@ export const linkWire = (id: string, kind: string, points: Path, pairs: readonly
   width: 1.5,
   target: { kind: 'link', id: kind, label: '', keys: pairs.map((pair) => pair.join('~')) },
 });
+
+/** While the Evidence panel is open, a wire from above or below stops at kube-apiserver, so that none seems to pass through. */
+const endsInPort = ({ isPanelOpen, hub }: Routes, wire: Path): boolean =>
+  isPanelOpen && wire.at(-1)?.y !== hub.y;
+
+export function portItems(routes: Routes): readonly Item[] {
+  const paint = surface(GROUND, { stroke: QUIET, strokeWidth: 1.6, radius: PORT_SIZE });
+  return [ETCD, CONTROLLERS, SCHEDULER].flatMap((card) => {
+    const wire = routes.linkOf(card)?.wire ?? [];
+    const end = wire.at(-1);
+    const port = row({ id: `port:${card}`, width: PORT_SIZE, height: PORT_SIZE, paint });
+    return end && endsInPort(routes, wire) ? placeAt(port, end) : [];
+  });
+}
 
 function links(routes: Routes, { etcd, nodes }: ClusterPose): readonly Wire[] {
   const { cards, topology } = routes;
@@ -47,7 +69,8 @@ function links(routes: Routes, { etcd, nodes }: ClusterPose): readonly Wire[] {
     const link = isWired(card, box) ? routes.linkOf(card) : undefined;
     return link ? [{ card, ...link }] : [];
   });
-  const rails = new Map(all.toReversed().map((link) => [JSON.stringify(link.rail), link]));
+  const railed = all.filter(({ wire }) => !endsInPort(routes, wire));
+  const rails = new Map(railed.toReversed().map((link) => [JSON.stringify(link.rail), link]));
   // On a low canvas, the layout closes etcd.
   const members = etcd.replicas.map(({ part }) => part).filter((part) => routes.find(partId(part)));
   return [
@@ -145,5 +168,5 @@ export function clusterWires(routes: Routes, pose: ClusterPose, items: readonly 
       },
     ];
   });
-  return [...links(routes, pose), ...endpointLines(routes, pose), ...arrows];
+  return [...links(routes, pose), ...(routes.hasWideLane ? [] : endpointLines(routes, pose)), ...arrows];
 }

@@ -31,7 +31,7 @@ import { partId } from '../../../shapes/card.ts';
 import { RAIL_INSET } from '../../../shapes/control-plane/control-plane-cards.ts';
 import { RAFT_LANE_HEIGHT } from '../../../shapes/control-plane/etcd-card.ts';
 import { NODE_CARD_MIN } from '../../../shapes/nodes/node-card.ts';
-import type { Placed } from './cluster-places.ts';
+import { PACKET_ROOM, type Placed } from './cluster-places.ts';
 
 /** A card's connection to kube-apiserver. */
 export interface Link {
@@ -42,6 +42,10 @@ export interface Link {
 }
 
 const NOWHERE = rect(0, 0, 0, 0);
+/** In a wide lane, packets between nodes keep clear of the nodes, and those of users keep clear of both. */
+const WIDE_LANE = { nodes: 35, users: 66, port: 22 } as const;
+/** While the Evidence panel is open, the scheduler's wire is not in line with etcd's. */
+const SCHEDULER_SHIFT = 56;
 
 const portYOf = (node: Rect): number => bottomOf(node) - Math.min(20, node.height / 2);
 
@@ -56,12 +60,14 @@ export class Routes {
   readonly hub: Point;
   /** Packets between nodes travel along this line. */
   readonly laneX: number;
+  readonly isPanelOpen: boolean;
+  readonly hasWideLane: boolean;
   readonly #rects: ReadonlyMap<string, Rect>;
   readonly #subjects = new Map<string, Rect>();
   readonly #isStacked: boolean;
   readonly #offsets: CardOffsets;
 
-  constructor({ items, arrangement }: Placed, topology: Topology, offsets: CardOffsets) {
+  constructor({ items, arrangement, panel }: Placed, topology: Topology, offsets: CardOffsets) {
     this.topology = topology;
     this.cards = cardRectsOf(items);
     this.#rects = new Map(items.map(({ id, rect: at }) => [id, at]));
@@ -71,7 +77,9 @@ export class Routes {
     for (const { target, rect: at } of items)
       for (const key of target ? (target.keys ?? [target.id]) : []) this.#subjects.set(key, at);
     this.hub = point(rightOf(this.rectOf('apiserver')) - RAIL_INSET.right, centreOf(this.rectOf('gates')).y);
-    this.laneX = rightOf(this.rectOf('nodes')) + 8;
+    this.isPanelOpen = panel !== undefined;
+    this.hasWideLane = panel?.isOfPacket === true;
+    this.laneX = rightOf(this.rectOf('nodes')) + (this.hasWideLane ? WIDE_LANE.nodes : 8);
   }
 
   rectOf(id: string): Rect {
@@ -127,6 +135,7 @@ export class Routes {
         : elbowBetween(box, apiserver);
     }
     if (isNodeCard(card)) return this.#nodeWire(box);
+    if (card === SCHEDULER && this.isPanelOpen) return this.#vertical(box, this.hub.x - SCHEDULER_SHIFT);
     if (card === ETCD || card === SCHEDULER) return this.#vertical(box, this.hub.x);
     if (card === CONTROLLERS) return this.#vertical(box, apiserver.x + RAIL_INSET.left);
     const [x, y] = [
@@ -200,6 +209,17 @@ export class Routes {
     return entry ? this.toLane(entry) : [point(this.laneX, this.rectOf('nodes').y)];
   }
 
+  /** From the users to a node, beside the lane between the nodes. */
+  #fromUsers(card: string, part: PartId): Path {
+    const entry = this.#rects.get('balancer') ?? this.rectOf('users');
+    const [anchor = this.hub] = this.#onNetwork(card, part);
+    const laneX = this.laneX + WIDE_LANE.users;
+    const x = clamp(laneX, entry.x + 14, rightOf(entry) - 14);
+    const above = entry.y - PACKET_ROOM.gap / 2;
+    const y = anchor.y - (part.startsWith('kernel/') ? WIDE_LANE.port : 0);
+    return [point(x, entry.y), point(x, above), point(laneX, above), point(laneX, y), point(anchor.x, y)];
+  }
+
   /** Empty if the message stays inside something that is not drawn open. */
   between(from: PartId, to: PartId): Path {
     const [a, b] = [this.topology.cardOf(from), this.topology.cardOf(to)];
@@ -207,6 +227,8 @@ export class Routes {
     if (a === APISERVER || b === APISERVER) return a === b ? [] : this.viaHub(a, b);
     if (a === ETCD && b === ETCD) return this.raftWireOf(from, to);
     if (![a, b].every((card) => card === USERS || isNodeCard(card))) return [];
+    if (this.hasWideLane && this.#rects.has('users') && (a === USERS) !== (b === USERS))
+      return a === USERS ? this.#fromUsers(b, to) : this.#fromUsers(a, from).toReversed();
     const [start, end] = [this.#onNetwork(a, from), this.#onNetwork(b, to)];
     return a === b ? [...start.slice(0, 1), ...end.slice(0, 1)] : [...start, ...end.toReversed()];
   }
