@@ -77,12 +77,12 @@ test('the Playground fits a small laptop, and its views are accessible', async (
 
   await runInTerminal(page, 'kubectl expose deployment web --port=80 --selector=app=wbe');
   await advanceBy(page, 60_000_000);
-  await test.step('the Details and Diagnosis tabs', async () => {
+  await test.step('an object’s rows and the Diagnosis tab', async () => {
     await openTab(page, 'Resources');
     await inspectFromTable(page, 'deployments.apps', 'Deployment');
-    await inspectorOf(page).getByRole('tab', { name: 'Details' }).click();
-    await expect(inspectorOf(page)).toContainText('Related objects');
-    await expectAccessible(page, 'the Details tab');
+    await inspectorOf(page).getByRole('button', { name: 'Related objects' }).click();
+    await expect(inspectorOf(page)).toContainText('ReplicaSet');
+    await expectAccessible(page, 'an object’s related objects');
     await inspectFromTable(page, 'services', 'Service');
     await inspectorOf(page)
       .getByRole('tab', { name: /^Diagnosis/ })

@@ -180,7 +180,7 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
   },
   async 'objects-details'(page) {
     await applyManifest(page, SHOP, 'objects');
-    await inspect(page, 'deployments.apps/default/web', 'details');
+    await inspect(page, 'deployments.apps/default/web', 'evidence');
   },
   async 'objects-diagnosis'(page) {
     await applyManifest(page, MISSING_CLASS, 'objects');

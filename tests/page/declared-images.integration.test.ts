@@ -34,14 +34,14 @@ test('a link and a reload keep a declaration, and rewinding undoes it', async ()
   await expect(terminalOf(other)).toContainText('No images are declared.');
 });
 
-test('the scene marks a stand-in, and Details says how to declare its image', async () => {
+test('the scene marks a stand-in, and the Evidence panel says how to declare its image', async () => {
   const page = await openPage('/?mode=playground');
   await page.eventually(() => page.session.state.engine).toBe('ready');
   await runInTerminal(page, 'kubectl run own --image=alice/hello:v1; kubectl run web --image=nginx:1.27');
   await advanceBy(page, 15_000_000);
   await expect(page.getByRole('button', { name: /^Pod web, Running$/ })).toBeVisible();
   await inspectOnScene(page, page.getByRole('button', { name: /^Pod own, Running · stand-in$/ }));
-  await inspectorOf(page).getByRole('tab', { name: 'Details' }).click();
+  await inspectorOf(page).getByRole('button', { name: 'Status and containers' }).click();
   await expect(inspectorOf(page)).toContainText('container own runs a stand-in');
 });
 

@@ -75,14 +75,14 @@ test('a kept fix changes the main branch and the editor, and can be undone', asy
   await expect(inspector).toContainText('Root cause');
 });
 
-test('the Details tab scales a Deployment, and counts both clicks of a double click', async () => {
+test('the Evidence panel scales a Deployment, and counts both clicks of a double click', async () => {
   const page = await openWithDeployment();
   page.session.set({ tableResource: 'deployments.apps' });
   await openTab(page, 'Resources');
   await page.getByRole('region', { name: 'Deployment objects' }).getByRole('button', { name: 'web' }).click();
   const inspector = inspectorOf(page);
-  await inspector.getByRole('tab', { name: 'Details' }).click();
-  await expect(inspector).toContainText('Related objects');
+  await inspector.getByRole('button', { name: 'Related objects' }).click();
+  await expect(inspector).toContainText('ReplicaSet');
   await page.getByRole('switch', { name: 'Slow motion' }).press('Enter');
   await inspector.getByRole('button', { name: 'Actions' }).click();
   await page.getByRole('button', { name: 'More replicas' }).dblclick();

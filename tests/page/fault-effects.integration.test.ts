@@ -124,7 +124,6 @@ test('a Pod is bound but does not start until its kubelet is healed', async () =
 test('the inspector and the inside view show that an etcd member is off with its machine', async () => {
   const page = await openInSlowMotion();
   await inject(page, { kind: 'power-off', machine: 'cp-3' }, 3_000_000);
-  page.session.set({ inspectorTab: 'details' });
   page.session.select({ kind: 'part', id: 'etcd-3' });
   await expect(inspectorOf(page)).toContainText('cp-3 switched off');
   await page

@@ -23,7 +23,7 @@ test('a node is switched off from its card, healed from the list of faults, and 
   const node = nodeOfWeb(page);
   const before = await hashesAt(page, nowUs(page));
   await inspectOnScene(page, page.locator(`[data-focus="nodes/${node}"]`));
-  await inspectorOf(page).getByRole('tab', { name: 'Details' }).click();
+  await inspectorOf(page).getByRole('button', { name: 'Commands and tools' }).click();
   await page
     .getByRole('region', { name: `Selected: ${node}` })
     .getByRole('button', { name: `Power off ${node}` })

@@ -127,7 +127,7 @@ test('Look inside on a CoreDNS Pod shows the latest lookup', async () => {
   await runAndAdvance(page, 'kubectl exec client -- wget -qO- http://example.com', 1_000_000);
   const [pod] = page.session.trace.objectsAt(nowUs(page), 'pods/kube-system/coredns-');
   page.session.select({ kind: 'pod', id: pod?.key ?? '' });
-  await inspectorOf(page).getByRole('tab', { name: 'Details' }).click();
+  await inspectorOf(page).getByRole('button', { name: 'Commands and tools' }).click();
   await buttonOf(page, 'Look inside').click();
   await expect(pictureOf(page, 'resolver')).toContainText(/NXDOMAIN.*203\.0\.113\.80/);
 });

@@ -91,7 +91,7 @@ test('a Pod and its row highlight each other, and its logs can be searched', asy
   await expect(inspector.locator('[data-selection]')).toHaveAttribute('data-selection', /^(hop|event):/);
 
   await inspectOnScene(page, pod);
-  await inspector.getByRole('tab', { name: 'Details' }).click();
+  await inspector.getByRole('button', { name: 'Logs' }).click();
   const logs = inspector.getByRole('group', { name: 'Logs' });
   const search = inspector.getByRole('searchbox', { name: 'Search the logs' });
   await expect(logs).toContainText('nginx/1.27');
@@ -126,13 +126,25 @@ test('a deleted Pod and a delivered message stay selected', async () => {
   await expect(heading).toHaveText(title);
 });
 
+test('an event that carries a Reason shows it', async () => {
+  const page = await openInSlowMotion();
+  await runAndAdvance(
+    page,
+    'kubectl create cronjob tick --image=busybox:1.36 --schedule="0 3 * * *"',
+    1_000_000,
+  );
+  const carrier = page.session.trace.events.findLast(({ reasons }) => reasons?.length);
+  page.session.select({ kind: carrier?.kind === 'hop' ? 'hop' : 'event', id: String(carrier?.id) });
+  await expect(inspectorOf(page)).toContainText(/CronJob tick.*next run: 03:00.*not due yet/);
+});
+
 test('a Pod lists its init containers', async () => {
   const page = await openInSlowMotion();
   const spec = { initContainers: [{ name: 'prep', image: 'busybox:1.36', command: ['sleep', '99'] }] };
   await runAndAdvance(page, `${RUN_WEB} --overrides='${JSON.stringify({ spec })}'`, 4_000_000);
   await showPods(page);
   await podRow(page, 'web').getByText('Init:0/1').click();
-  await inspectorOf(page).getByRole('tab', { name: 'Details' }).click();
+  await inspectorOf(page).getByRole('button', { name: 'Status and containers' }).click();
   await expect(page.locator('[data-selection]')).toContainText(
     /Containers.*prep.*initContainers.*web.*PodInitializing/,
   );

@@ -46,7 +46,7 @@ test('a replay shows the scheduling decision and the running Pod, and returns to
     .locator('#map')
     .getByRole('button', { name: /^Pod web-[^,]*, Running/ })
     .click();
-  await inspectorOf(page).getByRole('tab', { name: 'Details' }).click();
+  await inspectorOf(page).getByRole('button', { name: 'Commands and tools' }).click();
   await inspectorOf(page).getByRole('button', { name: 'Show scheduling' }).click();
   await expect(motionOf(page, 'enqueue')).toBeVisible();
   await buttonOf(page, 'Whole cluster').click();

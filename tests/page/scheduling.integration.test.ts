@@ -62,7 +62,7 @@ test('the scene checks a guess, and What if asks the scheduler again', async () 
 
   await scene.getByRole('button', { name: 'Whole cluster' }).click();
   await inspectOnScene(page, page.locator('[data-pod="web"]').getByRole('button'));
-  await page.getByRole('tab', { name: 'Details' }).click();
+  await page.getByRole('button', { name: 'Commands and tools' }).click();
   await page.getByRole('button', { name: 'Show scheduling' }).click();
   await expect(scene).toHaveAttribute('data-motion', 'enqueue');
 });

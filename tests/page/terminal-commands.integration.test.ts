@@ -82,7 +82,7 @@ test('kubectl uses tokens, debugs a Pod, suggests a lesson and opens the editor'
   await run('kubectl run web --image=nginx:1.27 && kubectl wait pod web --for=condition=Ready');
   expect(await run('kubectl debug web --image=busybox:1.36 -c probe --attach -q -- hostname')).toBe('web');
   page.session.select({ kind: 'pod', id: 'pods/default/web' });
-  await page.getByRole('tab', { name: 'Details' }).click();
+  await page.getByRole('button', { name: 'Status and containers' }).click();
   await expect(page.getByText('ephemeral: added for debugging')).toBeVisible();
   page.session.select(null);
 

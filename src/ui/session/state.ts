@@ -107,7 +107,7 @@ export interface Gesture {
   readonly isInstant?: boolean;
 }
 
-export type InspectorTab = 'diagnosis' | 'evidence' | 'details' | 'trace' | 'raw' | 'yaml' | 'events';
+export type InspectorTab = 'diagnosis' | 'evidence' | 'trace' | 'raw' | 'yaml' | 'events';
 
 export type EngineState = 'starting' | 'ready' | 'busy' | 'restarting' | 'broken';
 

@@ -5,14 +5,19 @@ import { stored } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { leastHeightOf } from '../../canvas/evidence/least-height.ts';
 import { MEMBERS_HEIGHT, memberLogsIn } from '../../canvas/evidence/member-logs.ts';
+import { scoreTableIn } from '../../canvas/evidence/score-table.ts';
 import { citedShapesOf } from '../../canvas/evidence/shapes.ts';
+import type { Frame } from '../../diagram/frame.ts';
+import { overlaps } from '../../diagram/geometry.ts';
 import { frameProblems, textsOf } from '../../diagram/testing/frame-problems.ts';
 import { translatorFor } from '../../kit/i18n.ts';
+import { lastDecisionOf } from '../../narration/decision/last-decision.ts';
 import { openStoryHarness } from '../../narration/story/testing/story-harness.ts';
+import { drawingFrameOf } from '../../pictures/cluster/layout/form-places.ts';
 import { layout } from '../../pictures/replay/layout.ts';
 import { actionStory } from '../../replay/action-story.ts';
 import { perform } from '../../scene/testing/cases.ts';
-import { isStageStep } from '../../story/stage-step.ts';
+import { isDrawnStep, isStageStep } from '../../story/stage-step.ts';
 import { replicationAround } from './observed/replication.ts';
 import { requestCourseOf } from './observed/request-course.ts';
 import { replicatedEntryOf } from './observed/use-members-in-picture.ts';
@@ -51,10 +56,25 @@ const statesOf = (request: HopEvent) =>
 describe('a request', () => {
   test('passes its stages in order, before its response', () => {
     const ids = course.stages.map(({ id }) => id);
-    expect(ids).toEqual(['authentication', 'authorization', 'admission', 'proposal', 'wal', 'watch']);
+    expect(ids).toEqual([
+      'authentication',
+      'authorization',
+      'admission',
+      'proposal',
+      'wal',
+      'apply',
+      'watch',
+    ]);
     const times = course.stages.slice(0, -1).flatMap(({ span }) => span ?? []);
     expect(times).toEqual(times.toSorted((a, b) => a - b));
     expect(times.at(-1)).toBeLessThan(course.answer!.atUs);
+  });
+
+  test('has a bar for all of its time in etcd', () => {
+    const spans = course.stages.slice(3, -1).flatMap(({ span }) => span ?? []);
+    const [txn, answer] = course.etcdMessages.slice(-2);
+    const { startUs, committedAtUs } = course.replication!;
+    expect(spans).toEqual([txn!.atUs, startUs, startUs, committedAtUs, committedAtUs, answer!.dueAtUs]);
   });
 
   test('has the Raft messages of its own entry, whatever caused them', () => {
@@ -124,7 +144,9 @@ describe('an object', () => {
       'spec.nodeName',
     ]);
     const lines = foldedYaml(pod, before, drawn);
-    expect(lines.map(({ path }) => path)).toEqual(expect.arrayContaining([...drawn, 'status.phase']));
+    expect(lines.map(({ path }) => path)).toEqual(
+      expect.arrayContaining([...drawn, 'status.phase', 'status.conditions[PodScheduled].type']),
+    );
     expect(lines).toContainEqual(expect.objectContaining({ lead: '  - name:', value: 'nginx' }));
   });
 
@@ -196,6 +218,27 @@ describe('the picture', () => {
     expect(textsOf(low)).toEqual(expect.arrayContaining(['bind ×2', 'watch', 'kube-scheduler', 'node-2']));
   });
 
+  test.each([756, 806])(
+    'has the scheduler’s scores, and kubectl outside the control plane, at %i px',
+    (width) => {
+      const area = { width, height: 530, panel: { etcdFooter: 0 } };
+      const beside = layout(pose, area);
+      const scores = scoreTableIn(beside, trace, () => 'red', translatorFor('en'));
+      const cited = scores.flatMap(({ evidence }) =>
+        evidence?.kind === 'state'
+          ? lastDecisionOf(trace.viewStateAt(evidence.part, evidence.atUs!)?.detail)!
+          : [],
+      );
+      const rectOf = (id: string) => beside.items.find((item) => item.id === id)!.rect;
+      expect(cited.map(({ pod: key }) => `pods/${key}`).sort()).toEqual(
+        binds.map(({ subject }) => subject).sort(),
+      );
+      expect(textsOf({ ...beside, items: scores })).toContain(String(cited[0]!.nodes[0]!.total));
+      expect(frameProblems({ ...beside, items: [...beside.items, ...scores] }, area)).toEqual([]);
+      expect(overlaps(rectOf('client'), rectOf('control-plane'))).toBe(false);
+    },
+  );
+
   test('has room for etcd’s members, of which a majority has the entry', () => {
     const area = { width: 756, height: 510, panel: { etcdFooter: MEMBERS_HEIGHT } };
     const beside = layout(pose, area);
@@ -213,4 +256,25 @@ test('an arrow is one button with its label, and a target is none', () => {
   expect(arrows.map(({ label }) => `${label.number} ${label.text}`)).toEqual(['1 bind ×2', '2 watch']);
   expect(shapes.filter(({ evidence }) => evidence.kind === 'object')).toEqual([]);
   expect(citedShapesOf(frame, false).some(({ evidence }) => evidence.kind === 'object')).toBe(true);
+});
+
+test('a fault keeps its arrows beside the panel, and a predicted write names its sender and the majority', () => {
+  const own = openStoryHarness(42, 'ha');
+  perform(own, 'kubectl create deploy web --image=nginx --replicas=2');
+  const arrowsOf = (picture: Frame) => citedShapesOf(picture, false).filter(({ paths }) => paths.length > 0);
+  const area = { width: 806, height: 560, panel: { etcdFooter: 0 } };
+  const lines = ['power-off node-2', 'heal', 'stop etcd-3', 'stop etcd-2'];
+  const arrows = lines
+    .flatMap((line) => actionStory(own.trace, perform(own, line), translatorFor('en')))
+    .filter(isDrawnStep)
+    .flatMap(({ draw }) => {
+      const usual = arrowsOf(drawingFrameOf(draw, { width: 1366, height: 560 }, true));
+      const beside = drawingFrameOf(draw, area, true);
+      expect(arrowsOf(beside).map(({ id }) => id)).toEqual(usual.map(({ id }) => id));
+      expect(frameProblems(beside, area)).toEqual([]);
+      return arrowsOf(beside);
+    });
+  expect(arrows.map(({ evidence }) => evidence)).toContainEqual(
+    expect.objectContaining({ sender: 'kubectl', majority: { needed: 2, members: 3 } }),
+  );
 });

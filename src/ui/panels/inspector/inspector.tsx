@@ -22,6 +22,7 @@ import { Page, PANEL_ID, tabOf } from './page-parts.tsx';
 import { PanelContext } from './panel-context.ts';
 import css from './panel.module.css';
 import { PartView } from './part-view.tsx';
+import { SheetHandle } from './sheet-handle.tsx';
 import { SourcesPage } from './sources/sources-page.tsx';
 import { ObjectPage } from './stored/object-page.tsx';
 import { type InspectorSubject, resolveSelection } from './subject.ts';
@@ -57,17 +58,11 @@ interface SelectedProps extends InspectorProps {
 }
 
 /** The views of a subject, without its diagnosis. */
-function viewsOf(
-  subject: InspectorSubject,
-  trace: TraceWindow,
-  isReadOnly: boolean,
-): readonly InspectorTab[] {
+function viewsOf(subject: InspectorSubject, trace: TraceWindow): readonly InspectorTab[] {
   if (subject.kind === 'message' || subject.kind === 'event') return ['evidence', 'raw', 'trace'];
-  if (subject.kind === 'part' || subject.kind === 'edge') return ['details'];
-  // An object that never existed has no details and no messages.
+  // An object that never existed has no YAML and no messages.
   if (subject.kind !== 'object' || trace.objectHistory(subject.key).length === 0) return ['evidence'];
-  const views = ['evidence', 'yaml', 'events', 'details', 'trace'] as const;
-  return views.filter((view) => !(view === 'details' && isReadOnly) && !(view === 'trace' && trace.imported));
+  return trace.imported ? ['evidence', 'yaml', 'events'] : ['evidence', 'yaml', 'events', 'trace'];
 }
 
 function objectOf(trace: TraceWindow, subject: InspectorSubject, us: number): KubeObject | undefined {
@@ -90,7 +85,7 @@ function Selected({ selection, show, isReadOnly = false, notice, onPin }: Select
   const isObject = subject.kind === 'object';
   const hasProblem = hadProblem || (isObject && hasGaps(object));
   const hasDiagnosis = hasProblem || progress !== undefined || (isObject && picked === 'diagnosis');
-  const own = viewsOf(subject, session.trace, isReadOnly);
+  const own = viewsOf(subject, session.trace);
   const views = hasDiagnosis ? (['diagnosis', ...own] as const) : own;
   const tab = views.find((view) => view === picked) ?? (hasProblem ? 'diagnosis' : (own[0] ?? 'evidence'));
   const diagnosis = <DiagnosisTab subject={diagnosed} {...{ chains, isObject, progress, isReadOnly }} />;
@@ -107,6 +102,7 @@ function Selected({ selection, show, isReadOnly = false, notice, onPin }: Select
         data-selection={id}
       >
         <div className={css.bar}>
+          <SheetHandle />
           <Tabs
             label={t('object.tabs')}
             panelId={PANEL_ID}

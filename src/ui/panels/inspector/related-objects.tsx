@@ -19,17 +19,23 @@ import { kindOfKey } from './subject.ts';
 
 const SHOWN_MAX = 6;
 
-/** Links to the objects that this one owns, selects or references, and the reverse. */
-export function RelatedObjects({ id }: { readonly id: string }) {
-  const t = useText();
+export function useRelatedGroups(id: string): ReturnType<typeof relatedGroups> {
   const { index, relations } = useRelations();
-  const [expanded, setExpanded] = useState('');
   // A Service's endpoints have a section of their own.
   const groups = relatedGroups(id, relations).filter(
     ({ name }) => name !== 'selects' || !id.startsWith('services/'),
   );
   const pods = id.startsWith('nodes/') ? podsOf(id, index, relations) : [];
   if (pods.length > 0) groups.unshift({ name: 'hosts', entries: pods.map((key) => ({ key })) });
+  return groups;
+}
+
+/** Links to the objects that this one owns, selects or references, and the reverse. */
+export function RelatedObjects({ id }: { readonly id: string }) {
+  const t = useText();
+  const { index } = useRelations();
+  const [expanded, setExpanded] = useState('');
+  const groups = useRelatedGroups(id);
   if (groups.length === 0) return null;
   return (
     <Section title={t('object.related')}>

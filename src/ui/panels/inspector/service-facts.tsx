@@ -6,7 +6,7 @@ import { endpointsAt, serviceView } from '../../trace/traffic/services.ts';
 import { useRelations } from '../../widgets/objects/use-relations.ts';
 import { OpenInBrowser } from '../browser/open-button.tsx';
 import css from './inspector.module.css';
-import own from './request-path-view.module.css';
+import own from './service-facts.module.css';
 import { Section } from './section.tsx';
 import { SendRequests } from './send-requests.tsx';
 import { type ServiceAddress, serviceAddressesOf, formatServiceSelector } from './service-addresses.ts';

@@ -34,14 +34,15 @@ const FAILURES = new Set(['RST', 'unreachable']);
 const EXCHANGES_MAX = 6;
 
 const isFailure = ({ verb }: HopEvent) => FAILURES.has(verb) || /^E[A-Z]+$/.test(verb);
-const asksSomething = (hop: HopEvent) => !MANNERS.has(hop.verb) && !isFailure(hop);
+export const opensOrCloses = ({ verb }: HopEvent): boolean => MANNERS.has(verb);
+const asksSomething = (hop: HopEvent) => !opensOrCloses(hop) && !isFailure(hop);
 
 /** What a packet's label says of its addresses: it stands behind the path. */
-const endsOf = ({ wire, label }: HopEvent): string =>
+export const endsOf = ({ wire, label }: HopEvent): string =>
   wire === 'packet' ? (label.split(' · ').at(-1) ?? '') : '';
 
 /** All messages of an exchange; the one with which a program began it may be in none itself. */
-function messagesOf(trace: TraceWindow, exchange: EventId): readonly HopEvent[] {
+export function messagesOf(trace: TraceWindow, exchange: EventId): readonly HopEvent[] {
   const hops = trace.byExchange(exchange);
   const opener = trace.hopById(exchange);
   return opener === undefined || opener.exchange === exchange ? hops : [opener, ...hops];

@@ -8,16 +8,17 @@ import { describeEvent } from '../../../narration/event-text.ts';
 import { useSession } from '../../../session/hooks.ts';
 import { usePartNames } from '../../../session/use-part-names.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { requestPathOf } from '../../../trace/traffic/request-path.ts';
 import { PlainBody } from '../body-view.tsx';
 import { EventIcon } from '../event-icon.tsx';
 import { EvidenceLink, Fact, Facts } from '../page-parts.tsx';
 import css from '../panel.module.css';
 import { PartLink } from '../part-link.tsx';
-import { RequestPathView } from '../request-path-view.tsx';
 import { PropertyList } from '../section.tsx';
 import { ChangedFact, StatusFact, WhyFact } from './fact-rows.tsx';
 import { componentNames } from './names.ts';
 import { ObservedTitle } from './observed-head.tsx';
+import { PacketFacts, PacketPath } from './packet-path.tsx';
 import { RaftDiagram } from './raft-diagram.tsx';
 import { useDetailRows, useEventBody } from './raw-view.tsx';
 import { replicationAround } from './replication.ts';
@@ -35,7 +36,7 @@ function MessageFacts({ hop }: { readonly hop: HopEvent }) {
           <b>{hop.verb}</b> <bdi>{hop.label}</bdi>
         </code>
       </Fact>
-      {!isOnNetwork(hop) && <StatusFact hop={hop} />}
+      <StatusFact hop={hop} />
       {answer && (
         <Fact name={t('evidence.response')}>
           <EvidenceLink to={observed(answer)}>
@@ -116,18 +117,20 @@ function Subtitle({ event }: { readonly event: TraceEvent }) {
 
 export function EventSummary({ event }: { readonly event: TraceEvent }) {
   const t = useText();
+  const { trace } = useSession();
   const write = useReading(event, writeBehind);
   const replication = useReading(event, replicationAround);
-  const isPacket = event.kind === 'hop' && isOnNetwork(event);
+  const path = event.kind === 'hop' && isOnNetwork(event) ? requestPathOf(trace, event.exchange) : undefined;
+  const packet = event.kind === 'hop' && path !== undefined && { hop: event, path };
   return (
     <>
       <div>
         <ObservedTitle event={event} />
-        <Subtitle event={event} />
+        {!packet && <Subtitle event={event} />}
       </div>
       <Facts>
         <WhyFact event={event} />
-        {event.kind === 'hop' && <MessageFacts hop={event} />}
+        {packet ? <PacketFacts {...packet} /> : event.kind === 'hop' && <MessageFacts hop={event} />}
         {event.kind !== 'hop' && event.part !== '' && (
           <Fact name={t('evidence.part')}>
             <PartLink part={event.part} />
@@ -135,18 +138,16 @@ export function EventSummary({ event }: { readonly event: TraceEvent }) {
         )}
         {write ? <ChangedFact write={write} /> : !replication && <ObjectFact event={event} />}
       </Facts>
-      {isPacket && (
-        <div>
-          <RequestPathView hop={event} />
-        </div>
-      )}
+      {packet && <PacketPath {...packet} />}
       {replication ? (
         <RaftDiagram replication={replication} originUs={replication.startUs} />
       ) : (
-        <>
-          {!isPacket && <Effects event={event} />}
-          {!write && <Content event={event} />}
-        </>
+        !packet && (
+          <>
+            <Effects event={event} />
+            {!write && <Content event={event} />}
+          </>
+        )
       )}
     </>
   );

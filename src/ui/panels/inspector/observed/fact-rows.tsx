@@ -3,7 +3,6 @@ import { observed, deleted, stored } from '../../../../protocol/evidence.ts';
 import type { HopEvent, ObjectEvent, TraceEvent } from '../../../../protocol/trace.ts';
 import { type TranslatableText, type Translate, useText } from '../../../kit/i18n.ts';
 import { type GlyphStatus, StatusGlyph } from '../../../kit/status-glyph.tsx';
-import { useIsPhone } from '../../../kit/use-is-phone.ts';
 import { verbWithReason } from '../../../narration/event-text.ts';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
 import { usePartNames } from '../../../session/use-part-names.ts';
@@ -12,9 +11,11 @@ import { type HopStatus, hopStatusAt } from '../hop-status.ts';
 import { EvidenceLink, Fact } from '../page-parts.tsx';
 import { useOpenEvidence, usePanel } from '../panel-context.ts';
 import css from '../panel.module.css';
+import { useIsTight } from '../use-is-tight.ts';
 import { type Change, changesBetween } from '../versions/changes.ts';
 import { versionsAround } from '../versions/writes.ts';
 import { componentNames } from './names.ts';
+import { Comparison } from './reasons.tsx';
 import { useReading } from './use-reading.ts';
 import { describeWhy, whyOf } from './why.ts';
 
@@ -25,11 +26,11 @@ export function WhyFact({ event }: { readonly event: TraceEvent }) {
   const { trace } = useSession();
   const names = componentNames(usePartNames());
   const cause = useReading(event, whyOf);
-  const isPhone = useIsPhone();
+  const isTight = useIsTight();
   if (event.cause === 0) return null;
   const say = (text: TranslatableText) =>
-    t.say(isPhone && t.has(`${text.code}.short`) ? { ...text, code: `${text.code}.short` } : text);
-  const reason = event.kind === 'hop' && event.reason?.rule === 'pods' ? event.reason : undefined;
+    t.say(isTight && t.has(`${text.code}.short`) ? { ...text, code: `${text.code}.short` } : text);
+  const reason = event.kind === 'hop' ? event.reason : undefined;
   return (
     <Fact name={t('evidence.why')}>
       {cause === undefined ? (
@@ -39,7 +40,7 @@ export function WhyFact({ event }: { readonly event: TraceEvent }) {
           {say(describeWhy(trace, event, cause, { ...names, has: t.has }))}
         </EvidenceLink>
       )}
-      {reason && <small>{t('evidence.why.pods', { wanted: reason.wanted, saw: reason.saw })}</small>}
+      {reason && <Comparison reason={reason} />}
     </Fact>
   );
 }

@@ -2,24 +2,30 @@
 import { observed } from '../../../../protocol/evidence.ts';
 import type { EventId } from '../../../../protocol/ids.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
-import { useText } from '../../../kit/i18n.ts';
+import { type Translate, useText } from '../../../kit/i18n.ts';
 import { resourceInKey, subjectOfHop, verbWithReason } from '../../../narration/event-text.ts';
 import { highlightHandlers, highlightKeysOf } from '../../../session/highlight.ts';
 import { useSession } from '../../../session/hooks.ts';
 import { usePartNames } from '../../../session/use-part-names.ts';
 import { useOpenEvidence } from '../panel-context.ts';
+import { kindOfKey } from '../subject.ts';
 import { shortPartOf } from './names.ts';
 import css from './time.module.css';
 import { isWatchEvent } from './why.ts';
 
+/** One response of a watch, whose verb is that of its change unless it has several. */
+const isEtcdWatch = ({ wire, role, verb }: HopEvent): boolean =>
+  wire === 'etcd' && role === 'event' && ['PUT', 'DELETE', 'events'].includes(verb);
+
 /** A word or two after the verb. */
-function noteOf(hop: HopEvent): string {
+function noteOf(hop: HopEvent, t: Translate): string {
   const { wire, role, verb, label } = hop;
+  if (isEtcdWatch(hop)) return t(verb === 'events' ? 'evidence.table.changes' : 'evidence.table.change');
   if (isWatchEvent(hop) || (wire === 'etcd' && role === 'event')) return 'watch';
   if (wire === 'http' && role !== 'request') return verbWithReason(verb).slice(verb.length);
   if (wire === 'http') return subjectOfHop(hop).split('/').at(-1) ?? '';
   if (wire === 'etcd' || verb === 'MsgProp')
-    return label.replace(/\/registry\/(\S+)/, (_, key: string) => resourceInKey(key));
+    return label.replace(/\/registry\/(\S+)/, (_, key: string) => kindOfKey(resourceInKey(key)));
   return wire === 'raft' ? label.replace(/^term \d+ ?/, '') : subjectOfHop(hop);
 }
 
@@ -64,9 +70,9 @@ export function MessageTable({ hops, originUs, current }: MessageTableProps) {
                 {...highlightHandlers(session, highlightKeysOf(hop))}
               >
                 <b style={{ color: isWatchEvent(hop) ? 'var(--accent)' : `var(--w-${hop.wire}, var(--t1))` }}>
-                  {hop.verb}
+                  {isEtcdWatch(hop) ? 'Watch' : hop.verb}
                 </b>{' '}
-                {noteOf(hop)}
+                {noteOf(hop, t)}
               </button>
             </td>
           </tr>

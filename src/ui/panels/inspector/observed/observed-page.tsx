@@ -2,6 +2,7 @@
 import { Code, History, List } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { TraceEvent } from '../../../../protocol/trace.ts';
+import { isArrowId } from '../../../canvas/evidence/shapes.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { formatClock } from '../../../kit/template.ts';
 import { useMediaQuery } from '../../../kit/use-media-query.ts';
@@ -14,6 +15,7 @@ import { messagesBehind } from './messages-behind.ts';
 import { choiceNamesOf } from './names.ts';
 import { ObservedLabel, ObservedTitle, useEventLabel } from './observed-head.tsx';
 import { RawView } from './raw-view.tsx';
+import { RecordedReasons } from './reasons.tsx';
 import { apiRequestOf } from './request-course.ts';
 import { RequestSummary } from './request-summary.tsx';
 import { TracePage } from './trace-page.tsx';
@@ -33,6 +35,22 @@ function Buttons({ event }: { readonly event: TraceEvent }) {
       <ViewButton view="trace" icon={List}>
         {t('evidence.allMessages', { n: length })}
       </ViewButton>
+    </>
+  );
+}
+
+function Summary({ event }: { readonly event: TraceEvent }) {
+  const { trace } = useSession();
+  const { from, cited } = usePanel().selection;
+  const request = apiRequestOf(trace, event);
+  const reasons = event.reasons?.length ? <RecordedReasons reasons={event.reasons} /> : undefined;
+  // An arrow or a link means the event itself. A card or a caption may cite it only for its Reasons.
+  const isItself = from !== undefined || isArrowId(cited?.shape ?? '');
+  return (
+    <>
+      {!isItself && reasons}
+      {request ? <RequestSummary {...{ event, request }} /> : <EventSummary event={event} />}
+      {isItself && reasons}
     </>
   );
 }
@@ -59,12 +77,10 @@ export function ObservedPage({ event, diagnosis }: ObservedPageProps) {
         <ObservedTitle event={event} />
       </Page>
     );
-  const request = apiRequestOf(trace, event);
-  const summary = request ? <RequestSummary {...{ event, request }} /> : <EventSummary event={event} />;
   return (
     <Page buttons={tab !== 'raw' && <Buttons event={event} />}>
       <ObservedLabel event={event} />
-      {tab === 'raw' ? <RawView event={request ?? event} /> : summary}
+      {tab === 'raw' ? <RawView event={apiRequestOf(trace, event) ?? event} /> : <Summary event={event} />}
     </Page>
   );
 }

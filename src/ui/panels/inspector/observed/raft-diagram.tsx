@@ -4,19 +4,19 @@ import { observed } from '../../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { type Translate, useText } from '../../../kit/i18n.ts';
 import { formatDuration } from '../../../kit/template.ts';
-import { useIsPhone } from '../../../kit/use-is-phone.ts';
 import { usePartNames } from '../../../session/use-part-names.ts';
 import { useOpenEvidence } from '../panel-context.ts';
+import { useIsTight } from '../use-is-tight.ts';
 import { isInMajority, type MemberWrite, type Replication } from './replication.ts';
 import { widthInEm } from './text-width.ts';
 import css from './time.module.css';
 import { useMembersInPicture } from './use-members-in-picture.ts';
 
 /** In em. */
-const TOP = 3;
-const BOTTOM = 2.3;
+const TOP = 2.7;
+const BOTTOM = 2.7;
 const HALF_BAR = 0.8;
-const TRACK = { phone: 22, wide: 27.5 } as const;
+const TRACK = { tight: 22, wide: 27.5 } as const;
 const MONO_LETTER = 0.6;
 
 const percent = (share: number): string => `${(100 * share).toFixed(2)}%`;
@@ -55,23 +55,26 @@ interface LaneProps extends Scale {
   readonly lane: MemberWrite;
   readonly replication: Replication;
   readonly y: number;
-  /** There is room for a remark below it. */
-  readonly isLast: boolean;
   /** Where the names of its messages go, if it is next to the leader. */
   readonly labelY: number | undefined;
 }
 
 /** Why a member's fsync began late. */
-function BusyNote({ lane: { append, fsync, busyWith }, y, isLast, x, trackInEm }: LaneProps) {
+function BusyBar({ lane: { append, fsync, busyWith }, y, x, trackInEm }: LaneProps) {
   const t = useText();
   if (busyWith === undefined || append === undefined || fsync === undefined) return null;
-  const text = t(isLast ? 'evidence.raft.busy' : 'evidence.raft.busy.short', { index: busyWith });
   const arrived = x(append.dueAtUs);
-  if ((x(fsync.atUs) - arrived) * trackInEm < (isLast ? 2 : widthInEm(text) + 1)) return null;
-  const style = { top: `${y + (isLast ? 1.4 : 0)}em`, left: `calc(${percent(arrived)} + 0.4em)` };
+  const share = x(fsync.atUs) - arrived;
+  const texts = (['busy', 'busy.short', 'busy.shortest'] as const).map((key) =>
+    t(`evidence.raft.${key}`, { index: busyWith }),
+  );
   return (
-    <span className={css.aside} data-on-lane={!isLast} style={style}>
-      {text}
+    <span
+      className={css.busy}
+      style={{ top: `${y}em`, left: percent(arrived), width: percent(share) }}
+      title={texts[0]}
+    >
+      {texts.find((text) => share * trackInEm > widthInEm(text))}
     </span>
   );
 }
@@ -130,7 +133,7 @@ function Lane(props: LaneProps) {
       >
         {[full, 'fsync'].find((text) => (to - from) * trackInEm > widthInEm(text) + 0.2)}
       </button>
-      <BusyNote {...props} />
+      <BusyBar {...props} />
       <MessageNames {...props} />
     </>
   );
@@ -147,10 +150,10 @@ export function RaftDiagram({ replication, originUs }: RaftDiagramProps) {
   const { nameOf } = usePartNames();
   const head = useId();
   useMembersInPicture(replication);
-  const trackInEm = TRACK[useIsPhone() ? 'phone' : 'wide'];
+  const trackInEm = TRACK[useIsTight() ? 'tight' : 'wide'];
   const { leader, startUs, committedAtUs, index } = replication;
   const lanes = lanesOf(replication);
-  const gap = lanes.length > 3 ? 3.6 : 5.3;
+  const gap = lanes.length > 3 ? 3.6 : 4.3;
   const middle = lanes.findIndex(({ member }) => member === leader);
   const yOf = (lane: number) => TOP + lane * gap;
   const endUs = Math.max(...lanes.map(({ fsync, ack }) => ack?.dueAtUs ?? fsync?.untilUs ?? startUs));
@@ -198,7 +201,7 @@ export function RaftDiagram({ replication, originUs }: RaftDiagramProps) {
             <line
               x1={percent(commit)}
               x2={percent(commit)}
-              y1="1.6em"
+              y1="1.5em"
               y2={`${yOf(middle)}em`}
               className={css.commitLine}
             />
@@ -213,7 +216,6 @@ export function RaftDiagram({ replication, originUs }: RaftDiagramProps) {
             <Lane
               {...{ lane, replication, x, trackInEm }}
               y={yOf(i)}
-              isLast={i === lanes.length - 1}
               labelY={Math.abs(i - middle) === 1 ? (yOf(i) + yOf(middle)) / 2 : undefined}
             />
           </div>
@@ -226,6 +228,11 @@ export function RaftDiagram({ replication, originUs }: RaftDiagramProps) {
             </b>
           </>
         )}
+        <div className={css.scale} style={{ left: percent(x(startUs)), right: percent(1 - x(endUs)) }}>
+          <span>{formatDuration(startUs - originUs)}</span>
+          <span>{t('evidence.raft.scale')}</span>
+          <span>{formatDuration(endUs - originUs)}</span>
+        </div>
       </div>
       <figcaption>{conclusionOf(replication, nameOf, t)}</figcaption>
     </figure>

@@ -43,8 +43,53 @@ function StartLine({ hop }: { readonly hop: HopEvent }) {
       <b className={css.status} data-tone={isResponse(hop) ? tone : undefined}>
         {verb}
       </b>{' '}
-      <bdi>{target}</bdi>
+      <bdi>
+        {target?.split(/(?<=[/?&])/).map((piece, i) => (
+          <span key={i} className={css.piece}>
+            {piece}
+          </span>
+        ))}
+      </bdi>
     </p>
+  );
+}
+
+/** Over HTTP an object travels as JSON. The engine prints it as YAML. */
+function isPrintedAsYaml({ wire }: HopEvent, rows: readonly PropertyRow[], body: string): boolean {
+  const type = rows.find(({ name }) => name === 'Content-Type')?.value;
+  if (wire !== 'http' || body === '') return false;
+  return typeof type === 'string' ? type.endsWith('json') : /^(?:kind|apiVersion): /m.test(body);
+}
+
+/** The start line and the headers. A request's headers are folded, so that its response is in view. */
+function Envelope({ hop, body }: { readonly hop: HopEvent; readonly body: string }) {
+  const t = useText();
+  const rows = useDetailRows(hop);
+  const isFolded = hop.wire === 'http' && hop.role === 'request';
+  const format = isPrintedAsYaml(hop, rows, body) && <small>{t('evidence.raw.yaml')}</small>;
+  const transport = [
+    t('evidence.sent', { clock: formatClock(hop.atUs), took: hop.dueAtUs - hop.atUs }),
+    hop.wire,
+    ...(hop.sizeInBytes > 0 ? [`${hop.sizeInBytes} B`] : []),
+  ].join(' · ');
+  const headers = (
+    <>
+      <PropertyList rows={rows} />
+      <small>{transport}</small>
+    </>
+  );
+  return (
+    <div className={css.envelope} title={transport}>
+      <StartLine hop={hop} />
+      {isFolded && (
+        <details>
+          <summary>{t('evidence.raw.headers')}</summary>
+          {headers}
+        </details>
+      )}
+      {!isFolded && !isResponse(hop) && <div>{headers}</div>}
+      {format}
+    </div>
   );
 }
 
@@ -67,19 +112,9 @@ function RawEvent({ event, isReply }: { readonly event: TraceEvent; readonly isR
         <CopyButton text={[first, detail?.sent].filter(Boolean).join('\n\n')} label={t('evidence.copy')} />
       </div>
       <div className={css.raw}>
-        {hop && <StartLine hop={hop} />}
-        <PropertyList rows={rows} />
+        {hop ? <Envelope hop={hop} body={text} /> : <PropertyList rows={rows} />}
         {toggle}
         {detail ? <BodyView key={event.id} sent={text} diff={diff} /> : <p>{t('inspector.asking')}</p>}
-        {hop && (
-          <small>
-            {[
-              t('evidence.sent', { clock: formatClock(hop.atUs), took: hop.dueAtUs - hop.atUs }),
-              hop.wire,
-              ...(hop.sizeInBytes > 0 ? [`${hop.sizeInBytes} B`] : []),
-            ].join(' · ')}
-          </small>
-        )}
       </div>
     </section>
   );

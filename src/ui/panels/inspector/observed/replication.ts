@@ -122,6 +122,23 @@ export function replicationOfTxn(trace: TraceWindow, txn: HopEvent): Replication
   return index === 0 ? undefined : replicationOf(trace, index, txn.atUs, endUs + LAG_IN_US);
 }
 
+/** A member passes a proposal on, or appends it, only when its running fsync has ended. */
+export function busyMembersOf(
+  trace: TraceWindow,
+  txn: HopEvent,
+  { leader, startUs }: Replication,
+): readonly PartId[] {
+  const wasBusy = (member: PartId) =>
+    trace.phasesOf(member).some((phase) => {
+      if (!isFsync(phase) || phase.atUs >= startUs) return false;
+      const { atUs, untilUs = atUs } = phase;
+      return member === leader
+        ? untilUs === startUs && txn.dueAtUs < startUs
+        : atUs < txn.dueAtUs && txn.dueAtUs < untilUs;
+    });
+  return [...new Set([txn.to, leader])].filter(wasBusy);
+}
+
 function indexOf(event: TraceEvent): number {
   if (isFsync(event)) return entriesIn(event.subject)?.[0] ?? 0;
   if (event.kind !== 'hop' || event.wire !== 'raft') return 0;

@@ -1,4 +1,5 @@
 /** Where the time of an API request went, and which messages it took. */
+import type { PartId } from '../../../../protocol/ids.ts';
 import type { HopEvent, ObjectEvent, TraceEvent } from '../../../../protocol/trace.ts';
 import type { StageMark } from '../../../../protocol/view-state.ts';
 import { phasesOf, type RequestModel, requestModelOf } from '../../../trace/api-requests/request-model.ts';
@@ -7,7 +8,7 @@ import type { StageState } from '../../../trace/api-requests/stage-state.ts';
 import { watchEventsOf, writeOf } from '../../../trace/api-requests/watch-events.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { requestOfPhase } from '../versions/writes.ts';
-import { type Replication, replicationOfTxn } from './replication.ts';
+import { busyMembersOf, type Replication, replicationOfTxn } from './replication.ts';
 
 export type StageId =
   | 'authentication'
@@ -18,6 +19,8 @@ export type StageId =
   | 'cache'
   | 'proposal'
   | 'wal'
+  /** From the commit until etcd's answer. */
+  | 'apply'
   | 'watch';
 
 export interface Stage {
@@ -36,6 +39,8 @@ export interface RequestCourse {
   /** The calls to etcd, with their answers. */
   readonly etcdMessages: readonly HopEvent[];
   readonly replication: Replication | undefined;
+  /** The members whose earlier fsync held up the proposal. */
+  readonly busyMembers: readonly PartId[];
   readonly watchEvents: readonly HopEvent[];
   /** Everything above, in order of time. */
   readonly messages: readonly HopEvent[];
@@ -90,15 +95,19 @@ const unreached = (...ids: readonly StageId[]): Stage[] =>
 type Parts = Omit<RequestCourse, 'stages' | 'messages'>;
 
 function writeStages(txn: HopEvent, course: Parts, endUs: number): Stage[] {
-  const { model, answer, write, replication, watchEvents } = course;
+  const { model, answer, write, replication, watchEvents, etcdMessages } = course;
   const open = answer === undefined ? 'waiting' : 'failed';
   if (replication === undefined) {
     const state = write === undefined ? open : 'done';
-    return [{ id: 'proposal', state, span: [txn.atUs, endUs] }, ...(write ? [] : unreached('wal', 'watch'))];
+    return [
+      { id: 'proposal', state, span: [txn.atUs, endUs] },
+      ...(write ? [] : unreached('wal', 'apply', 'watch')),
+    ];
   }
   const { startUs, committedAtUs } = replication;
   const sent = watchEvents.map(({ atUs }) => atUs);
   const arrived = watchEvents.map(({ dueAtUs }) => dueAtUs);
+  const applied = etcdMessages.find(({ role, exchange }) => role === 'answer' && exchange === txn.exchange);
   // A transaction whose comparison fails is committed too, and changes nothing.
   const isRefused = model.steps.storage === 'failed' && committedAtUs !== undefined;
   return [
@@ -108,6 +117,9 @@ function writeStages(txn: HopEvent, course: Parts, endUs: number): Stage[] {
       state: committedAtUs === undefined ? open : 'done',
       span: [startUs, committedAtUs ?? endUs],
     },
+    committedAtUs === undefined
+      ? { id: 'apply', state: 'unreached', span: undefined }
+      : { id: 'apply', state: applied ? 'done' : open, span: [committedAtUs, applied?.dueAtUs ?? endUs] },
     {
       id: 'watch',
       state: write === undefined ? 'unreached' : 'done',
@@ -122,7 +134,7 @@ function storageStages(course: Parts, marks: readonly StageMark[], endUs: number
   if (txn !== undefined) return writeStages(txn, course, endUs);
   const { storage } = model.steps;
   if (storage === 'unreached' || storage === 'ahead')
-    return request.verb === 'GET' ? unreached('read') : unreached('proposal', 'wal', 'watch');
+    return request.verb === 'GET' ? unreached('read') : unreached('proposal', 'wal', 'apply', 'watch');
   const state = storage === 'failed' ? 'failed' : storage === 'now' ? 'waiting' : 'done';
   const [call] = etcdMessages;
   if (call === undefined) return [{ id: 'cache', state, span: [marks.at(-1)?.atUs ?? endUs, endUs] }];
@@ -151,13 +163,15 @@ export function requestCourseOf(trace: TraceWindow, request: HopEvent): RequestC
   const etcdMessages = exchanges.filter(({ wire }) => wire === 'etcd');
   const txn = etcdMessages.findLast(({ verb }) => verb === 'Txn');
   const write = answer && writeOf(trace, answer);
+  const replication = txn && replicationOfTxn(trace, txn);
   const parts: Parts = {
     request,
     model,
     answer,
     write,
     etcdMessages,
-    replication: txn && replicationOfTxn(trace, txn),
+    replication,
+    busyMembers: txn && replication ? busyMembersOf(trace, txn, replication) : [],
     watchEvents: write === undefined ? [] : watchEventsOf(trace, write),
   };
   const endUs = answer?.atUs ?? Math.max(trace.frontierUs, request.dueAtUs);

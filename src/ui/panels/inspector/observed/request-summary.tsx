@@ -3,12 +3,12 @@ import { useState } from 'react';
 import type { HopEvent, TraceEvent } from '../../../../protocol/trace.ts';
 import { shortPathOf } from '../../../canvas/evidence/summary.ts';
 import { useText } from '../../../kit/i18n.ts';
-import { useIsPhone } from '../../../kit/use-is-phone.ts';
 import { verbWithReason } from '../../../narration/event-text.ts';
 import { reasonOf } from '../../../trace/api-requests/request-model.ts';
 import { useRequestFacts } from '../../../widgets/use-request-facts.ts';
 import { Fact, Facts } from '../page-parts.tsx';
 import css from '../panel.module.css';
+import { useIsTight } from '../use-is-tight.ts';
 import { ChangedFact, StatusFact, WhyFact } from './fact-rows.tsx';
 import { ObservedTitle } from './observed-head.tsx';
 import { type RequestCourse, requestCourseOf, type StageId } from './request-course.ts';
@@ -67,7 +67,7 @@ export function RequestSummary({ event, request }: RequestSummaryProps) {
   const facts = useRequestFacts(course.model);
   const [wanted, setOpen] = useState<StageId>();
   const open = course.stages.find(({ id, state }) => id === wanted && state !== 'unreached')?.id;
-  const hasTitle = !useIsPhone() || open === undefined;
+  const hasTitle = !useIsTight() || open === undefined;
   const user = facts?.user ?? '';
   return (
     <>

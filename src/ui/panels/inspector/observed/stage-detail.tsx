@@ -1,5 +1,6 @@
 /** What an open row of the waterfall shows. */
 import type { FieldChange, RequestFacts } from '../../../../protocol/request-facts.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
 import { Authentication, Authorization } from '../../../inside/apiserver/access-stages.tsx';
 import { Mutation, Validation } from '../../../inside/apiserver/admission-stages.tsx';
 import '../../../inside/apiserver/texts.ts';
@@ -26,12 +27,15 @@ function withoutSecrets(facts: RequestFacts): RequestFacts {
 
 function Content({ stage: { id }, course, facts }: StageDetailProps) {
   const t = useText();
-  const { request, model, etcdMessages, watchEvents, messages } = course;
+  const { request, model, etcdMessages, watchEvents, messages, replication } = course;
   const table = (hops: RequestCourse['messages']) =>
     hops.length > 0 && <MessageTable hops={hops} originUs={request.atUs} />;
   if (id === 'watch') return table(watchEvents);
-  if (id === 'proposal')
-    return table(messages.filter((hop) => etcdMessages.includes(hop) || hop.verb === 'MsgProp'));
+  const isLate = ({ atUs }: HopEvent) => atUs >= (replication?.committedAtUs ?? Number.POSITIVE_INFINITY);
+  const own = messages.filter((hop) => etcdMessages.includes(hop) || hop.verb === 'MsgProp');
+  if (id === 'proposal') return table(own.filter((hop) => !isLate(hop)));
+  if (id === 'apply')
+    return table(messages.filter((hop) => isLate(hop) && (own.includes(hop) || hop.verb === 'MsgApp')));
   if (id === 'read' || id === 'cache') return table(etcdMessages);
   if (facts === undefined) return <p>{t('inspector.asking')}</p>;
   if (id === 'authentication') return <Authentication {...{ model, facts }} />;
@@ -47,12 +51,15 @@ function Content({ stage: { id }, course, facts }: StageDetailProps) {
 export function StageDetail(props: StageDetailProps) {
   const t = useText();
   const { id, state } = props.stage;
-  const { request, replication, model } = props.course;
+  const { request, replication, model, busyMembers } = props.course;
   if (id === 'wal') return replication && <RaftDiagram replication={replication} originUs={request.atUs} />;
   const isGate = id === 'authentication' || id === 'authorization' || id === 'admission';
   return (
     <div className={css.detail}>
       <p className={css.about}>{t(`evidence.about.${id}`)}</p>
+      {id === 'proposal' && busyMembers.length > 0 && (
+        <p>{t('evidence.about.busy', { members: new Intl.ListFormat(t.locale).format(busyMembers) })}</p>
+      )}
       {state === 'failed' && !isGate && <p>{model.message}</p>}
       <Content {...props} />
     </div>

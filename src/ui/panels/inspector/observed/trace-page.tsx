@@ -1,4 +1,5 @@
 /** The Trace tab: the messages behind an event, its causes and its effects. */
+import { X } from 'lucide-react';
 import type { TraceEvent } from '../../../../protocol/trace.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { endReplay } from '../../../session/end-replay.ts';
@@ -35,7 +36,14 @@ export function TracePage({ event, name }: { readonly event: TraceEvent; readonl
   return (
     <Page sections={chain}>
       <div className={css.row} data-small>
-        <h2 className={css.filter}>{t('evidence.trace.behind', { name })}</h2>
+        <div className={css.filter}>
+          <h2>{t('evidence.trace.behind', { name })}</h2>
+          {hasTracePanel && (
+            <button type="button" aria-label={t('evidence.trace.unfilter')} onClick={showWhole}>
+              <X aria-hidden />
+            </button>
+          )}
+        </div>
         <span className={css.label}>{t('evidence.trace.count', { n: hops.length })}</span>
         {hasTracePanel && (
           <button type="button" className={`${css.link} ${css.end}`} onClick={showWhole}>

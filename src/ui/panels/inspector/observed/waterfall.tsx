@@ -4,13 +4,12 @@ import type { CSSProperties } from 'react';
 import type { RequestFacts } from '../../../../protocol/request-facts.ts';
 import { type Translate, useText } from '../../../kit/i18n.ts';
 import { formatDuration } from '../../../kit/template.ts';
-import { useIsPhone } from '../../../kit/use-is-phone.ts';
 import type { PartNames } from '../../../narration/part-names.ts';
 import { usePartNames } from '../../../session/use-part-names.ts';
+import { Axis, Bar } from './bars.tsx';
 import { componentNames } from './names.ts';
 import type { RequestCourse, Stage, StageId } from './request-course.ts';
 import { StageDetail } from './stage-detail.tsx';
-import { widthInEm } from './text-width.ts';
 import css from './time.module.css';
 
 const COLOURS: Readonly<Record<StageId, string>> = {
@@ -21,11 +20,9 @@ const COLOURS: Readonly<Record<StageId, string>> = {
   read: 'var(--w-etcd)',
   proposal: 'var(--w-etcd)',
   wal: 'var(--w-raft)',
+  apply: 'var(--w-etcd)',
   watch: 'var(--accent)',
 };
-
-/** The least width of the bars' column. */
-const TRACK_IN_EM = { phone: 15.5, wide: 20 } as const;
 
 function watchNotes(
   { watchEvents, request }: RequestCourse,
@@ -52,6 +49,26 @@ function gateNotes(id: StageId, facts: RequestFacts, t: Translate): readonly str
   return [...(what === '' ? [] : [t('evidence.note.may', { verb, what })]), t('evidence.note.allowed')];
 }
 
+function entryNotes(
+  id: 'proposal' | 'apply',
+  { replication, busyMembers, etcdMessages }: RequestCourse,
+  names: PartNames,
+  t: Translate,
+): readonly string[] {
+  if (replication === undefined) return [];
+  const { index } = replication;
+  if (id === 'apply') {
+    const member = names.nameOf(etcdMessages.findLast(({ verb }) => verb === 'Txn')?.to ?? '');
+    return [t('evidence.note.applied', { member, index }), t('evidence.note.applied.short', { member })];
+  }
+  if (busyMembers.length === 0) return [t('evidence.note.entry', { index })];
+  return [
+    t('evidence.note.busy', { index }),
+    t('evidence.note.busy.short'),
+    t('evidence.note.busy.shortest'),
+  ];
+}
+
 /** The longest wording first. */
 function notesOf(
   { id, state }: Stage,
@@ -70,20 +87,9 @@ function notesOf(
   if (state === 'failed') return [t('evidence.note.failed', { code: model.code }), model.code];
   if (state === 'waiting') return [t('evidence.note.waiting')];
   if (id === 'watch') return watchNotes(course, names, t);
-  if (id === 'proposal') return replication ? [t('evidence.note.entry', { index: replication.index })] : [];
+  if (id === 'proposal' || id === 'apply') return entryNotes(id, course, names, t);
   if (id === 'read' || id === 'cache') return [t(`evidence.note.${id}`)];
   return facts === undefined ? [] : gateNotes(id, facts, t);
-}
-
-/** The first note that fits after the bar, inside it or before it. `from` and `to` are shares of the track. */
-function placeNote(notes: readonly string[], from: number, to: number, trackInEm: number) {
-  const room = { after: 1 - to, inside: to - from, before: from } as const;
-  const places = ['inside', 'after', 'before'] as const;
-  for (const text of notes) {
-    const place = places.find((one) => room[one] * trackInEm >= widthInEm(text) + 0.7);
-    if (place !== undefined) return { text, place };
-  }
-  return { text: notes.at(-1) ?? '', place: room.after >= room.before ? 'after' : 'before' };
 }
 
 interface WaterfallProps {
@@ -96,7 +102,6 @@ interface WaterfallProps {
 export function Waterfall({ course, facts, open, onOpen }: WaterfallProps) {
   const t = useText();
   const names = componentNames(usePartNames());
-  const trackInEm = TRACK_IN_EM[useIsPhone() ? 'phone' : 'wide'];
   const { request, answer, stages } = course;
   const lastUs = Math.max(answer?.dueAtUs ?? 0, ...stages.map(({ span }) => span?.[1] ?? 0));
   const shareOf = (us: number) => (us - request.atUs) / Math.max(1, lastUs - request.atUs);
@@ -109,17 +114,9 @@ export function Waterfall({ course, facts, open, onOpen }: WaterfallProps) {
       style={{ '--end': end } as CSSProperties}
       aria-label={t('evidence.inside')}
     >
-      <div className={css.axis}>
-        <h3>{t('evidence.inside')}</h3>
-        <span className={css.track}>
-          {end > 0.3 && 0}
-          <span className={css.total}>{formatDuration((answer?.dueAtUs ?? lastUs) - request.atUs)}</span>
-        </span>
-      </div>
+      <Axis title={t('evidence.inside')} end={end} totalInUs={(answer?.dueAtUs ?? lastUs) - request.atUs} />
       {shown.map((stage) => {
         const { id, state, span } = stage;
-        const [from = 0, to = 0] = span?.map(shareOf) ?? [];
-        const note = placeNote(notesOf(stage, course, facts, names, t), from, to, trackInEm);
         const colour = state === 'failed' ? 'var(--st-failed)' : COLOURS[id];
         const Chevron = id === open ? ChevronDown : ChevronRight;
         return (
@@ -127,7 +124,6 @@ export function Waterfall({ course, facts, open, onOpen }: WaterfallProps) {
             <button
               type="button"
               className={css.stage}
-              style={{ '--from': from, '--to': to, '--colour': colour } as CSSProperties}
               data-state={state}
               disabled={state === 'unreached'}
               aria-expanded={id === open}
@@ -138,12 +134,11 @@ export function Waterfall({ course, facts, open, onOpen }: WaterfallProps) {
                 <Chevron aria-hidden />
                 {t(`evidence.stage.${id}`)}
               </span>{' '}
-              <span className={css.track}>
-                {span && <i className={css.bar} />}
-                <span className={css.note} data-place={note.place}>
-                  {note.text}
-                </span>
-              </span>
+              <Bar
+                shares={span?.map(shareOf)}
+                colour={colour}
+                notes={notesOf(stage, course, facts, names, t)}
+              />
             </button>
             {id === open && <StageDetail {...{ stage, course, facts }} />}
           </div>

@@ -20,6 +20,7 @@ import { requestOfWrite } from '../versions/writes.ts';
 /** How far apart kube-apiservers may learn of one write. */
 const SKEW_IN_US = 50_000;
 const NAME_LETTERS_MAX = 20;
+const PART_LETTERS_MAX = 16;
 
 export const isWatchEvent = (event: TraceEvent): boolean =>
   event.kind === 'hop' &&
@@ -100,7 +101,14 @@ export function describeWhy(
   if (cause.role === 'request') return { code: 'evidence.why.request', params };
   const request = cause.role === 'answer' ? trace.hopById(cause.exchange) : undefined;
   if (request === undefined && isOnNetwork(cause))
-    return { code: 'evidence.why.packet', params: { ...params, to: context.nameOf(cause.to) } };
+    return {
+      code: 'evidence.why.packet',
+      params: {
+        ...params,
+        from: shortName(params.from, PART_LETTERS_MAX),
+        to: shortName(context.nameOf(cause.to), PART_LETTERS_MAX),
+      },
+    };
   if (request === undefined) return describeEvent(cause, context);
   return { code: 'evidence.why.answer', params: { ...params, request: request.verb } };
 }

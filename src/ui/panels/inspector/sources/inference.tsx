@@ -1,6 +1,6 @@
 /** The rule behind an inference, and the command that tests it. */
 import { BookOpen, Play } from 'lucide-react';
-import type { InferenceRule } from '../../../../protocol/evidence.ts';
+import type { InferenceRule, Inferred } from '../../../../protocol/evidence.ts';
 import { Button } from '../../../kit/button.tsx';
 import { CopyButton } from '../../../kit/copy-button.tsx';
 import { useText } from '../../../kit/i18n.ts';
@@ -26,27 +26,29 @@ export const RULE_LESSONS = {
 const startLesson = async (page: Session, id: string): Promise<boolean> =>
   (await import('../../../lesson-state/lesson-lifecycle.ts')).startLesson(page, id);
 
-export function RuleCard({ rule }: { readonly rule: InferenceRule }) {
+export function RuleCard({ evidence: { rule, majority } }: { readonly evidence: Inferred }) {
   const t = useText();
   const { page } = useSession();
-  const lesson = RULE_LESSONS[rule];
+  const lesson = majority ? 'etcd-loses-members' : RULE_LESSONS[rule];
   // An embed has no lessons to go to.
   const canOpen = usePermits('lessons') && page.state.isMainSession;
+  const link = lesson !== undefined && canOpen && (
+    <button type="button" className={css.link} onClick={() => void startLesson(page, lesson)}>
+      {t(`evidence.lesson.${lesson}`)}
+    </button>
+  );
   return (
     <li className={css.source} data-rule>
       <span aria-hidden>
         <BookOpen />
       </span>
       <div>
-        {t(`evidence.rule.${rule}`)}
-        <small>{t(`evidence.rule.${rule}.about`)}</small>
-        {lesson !== undefined && canOpen && (
-          <small>
-            <button type="button" className={css.link} onClick={() => void startLesson(page, lesson)}>
-              {t(`evidence.lesson.${lesson}`)}
-            </button>
-          </small>
-        )}
+        {majority ? t('evidence.rule.majority', majority) : t(`evidence.rule.${rule}`)}
+        {!majority && <small>{t(`evidence.rule.${rule}.about`)}</small>}
+        <small>
+          {majority && `${t('evidence.rule.majority.about')}${link ? ' · ' : ''}`}
+          {link}
+        </small>
       </div>
     </li>
   );

@@ -1,11 +1,11 @@
 /** One piece of evidence in a list: a link to it, and a line about it. */
-import { Cpu, File, FileX, Layers, Zap } from 'lucide-react';
+import { Cpu, Crown, File, FileX, Layers, Zap } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { type Evidence, observed, type StoredObject } from '../../../../protocol/evidence.ts';
+import type { PhaseEvent, TraceEvent } from '../../../../protocol/trace.ts';
 import { kindIn, summaryOf } from '../../../canvas/evidence/summary.ts';
 import { type Translate, useText } from '../../../kit/i18n.ts';
-import { formatClock } from '../../../kit/template.ts';
 import { describeEvent, nameInKey } from '../../../narration/event-text.ts';
 import type { PartNames } from '../../../narration/part-names.ts';
 import { useSession } from '../../../session/hooks.ts';
@@ -17,6 +17,8 @@ import { componentNames } from '../observed/names.ts';
 import { EvidenceLink } from '../page-parts.tsx';
 import css from '../panel.module.css';
 import { versionsOf } from '../versions/writes.ts';
+import { briefClock } from '../brief-clock.ts';
+import { partSummaryOf } from './part-summary.ts';
 
 /** Groups are opened, so that each event and object has a line of its own. A count stays one. */
 export function sourcesOf(evidence: Evidence): readonly Evidence[] {
@@ -37,6 +39,41 @@ interface Source {
   readonly note: string;
 }
 
+/** `stop` for the beginning of a fault that stops a component. */
+export const faultKindOf = (event: TraceEvent | undefined): string | undefined =>
+  event?.kind === 'note' && event.code === 'root.fault' && event.params['healed'] === undefined
+    ? String(event.params['fault'])
+    : undefined;
+
+function roleChangeOf({ from, to }: PhaseEvent): 'Leader' | 'steppedDown' | 'Follower' | 'Candidate' {
+  if (to === 'Follower') return from === 'Leader' ? 'steppedDown' : to;
+  return to === 'Leader' ? to : 'Candidate';
+}
+
+/** Several events are faults of one kind. */
+function eventsSourceOf(events: readonly TraceEvent[], names: PartNames, t: Translate): Source | undefined {
+  const [event] = events;
+  if (event === undefined) return undefined;
+  const listOf = (items: readonly string[]) => new Intl.ListFormat(t.locale).format(new Set(items));
+  const note = t('evidence.source.observed', { clock: listOf(events.map(({ atUs }) => briefClock(atUs))) });
+  const title = t.say(describeEvent(event, { ...names, has: t.has }));
+  if (event.kind === 'phase' && event.chart === 'raft-role') {
+    const code = `evidence.source.${roleChangeOf(event)}` as const;
+    const change = event.from === event.to ? [] : [`${event.from} → ${event.to}`];
+    return {
+      icon: <Crown />,
+      title: t(code, { part: names.nameOf(event.part) }),
+      note: [note, ...change].join(' · '),
+    };
+  }
+  if (event.kind !== 'note' || event.code !== 'root.fault')
+    return { icon: <EventIcon event={event} kindOf={names.kindOf} />, title, note };
+  const parts = events.map((one) => (one.kind === 'note' ? String(one.params['part']) : ''));
+  const joint = { code: `evidence.source.faults.${faultKindOf(event)}`, params: { parts: listOf(parts) } };
+  const isJoint = events.length > 1 && t.has(joint.code);
+  return { icon: <Zap color="var(--st-failed)" />, title: isJoint ? t.say(joint) : title, note };
+}
+
 function sourceOf(
   trace: TraceWindow,
   evidence: Evidence,
@@ -47,14 +84,8 @@ function sourceOf(
   const title = summaryOf(trace, evidence, names, t).text;
   switch (evidence.kind) {
     case 'observed': {
-      const event = trace.eventById(evidence.events[0]);
-      if (event === undefined) return { icon: <FileX />, title, note: '' };
-      const isFault = event.kind === 'note' && event.code === 'root.fault';
-      return {
-        icon: isFault ? <Zap color="var(--st-failed)" /> : <EventIcon event={event} kindOf={names.kindOf} />,
-        title: t.say(describeEvent(event, { ...names, has: t.has })),
-        note: t('evidence.source.observed', { clock: formatClock(event.atUs) }),
-      };
+      const events = evidence.events.flatMap((id) => trace.eventById(id) ?? []);
+      return eventsSourceOf(events, componentNames(names), t) ?? { icon: <FileX />, title, note: '' };
     }
     case 'object': {
       const object = citedObjectOf(trace, evidence);
@@ -71,13 +102,13 @@ function sourceOf(
       return {
         icon: <FileX />,
         title,
-        note: t('evidence.at', { clock: formatClock(evidence.atUs ?? atUs) }),
+        note: t('evidence.at', { clock: briefClock(evidence.atUs ?? atUs) }),
       };
     case 'state': {
       const us = evidence.atUs ?? atUs;
-      const status = trace.viewStateAt(evidence.part, us)?.status;
-      const facts = [t('evidence.at', { clock: formatClock(us) }), status && t(`shell.status.${status}`)];
-      return { icon: <Cpu />, title, note: facts.filter(Boolean).join(' · ') };
+      const summary = partSummaryOf(trace, evidence.part, us, names, t);
+      const note = [...summary.facts, t('evidence.source.at', { clock: briefClock(us) })].join(' · ');
+      return { icon: summary.isLeader ? <Crown /> : <Cpu />, title: summary.title, note };
     }
     case 'inferred':
       return { icon: <Layers />, title: t(`evidence.rule.${evidence.rule}.claim`), note: title };
@@ -91,7 +122,7 @@ function sourceOf(
 export function SourceCard({ evidence, atUs }: { readonly evidence: Evidence; readonly atUs: number }) {
   const t = useText();
   const { trace } = useSession();
-  const { icon, title, note } = sourceOf(trace, evidence, atUs, componentNames(usePartNames()), t);
+  const { icon, title, note } = sourceOf(trace, evidence, atUs, usePartNames(), t);
   return (
     <li className={css.source} data-link>
       <span aria-hidden>{icon}</span>

@@ -5,7 +5,6 @@ import css from '../panel.module.css';
 import { SourceCard } from './source-card.tsx';
 
 const SOURCES_SHOWN = 30;
-const SOURCES_ROOMY_MAX = 3;
 
 interface SourceListProps {
   readonly title: string;
@@ -22,7 +21,7 @@ export function SourceList({ title, sources, atUs, children }: SourceListProps) 
   return (
     <section>
       <h3 className={css.heading}>{title}</h3>
-      <ul className={css.sources} data-many={sources.length > SOURCES_ROOMY_MAX}>
+      <ul className={css.sources}>
         {shown.map((evidence, i) => (
           <SourceCard key={i} {...{ evidence, atUs }} />
         ))}

@@ -6,11 +6,11 @@ import type { ObjectEvent } from '../../../../protocol/trace.ts';
 import { heldPictureOf } from '../../../canvas/evidence/panel-link.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { SegmentedControl } from '../../../kit/tabs.tsx';
-import { useIsPhone } from '../../../kit/use-is-phone.ts';
 import { useSession } from '../../../session/hooks.ts';
 import { EvidenceLink } from '../page-parts.tsx';
 import { usePanel } from '../panel-context.ts';
 import css from '../panel.module.css';
+import { useIsTight } from '../use-is-tight.ts';
 import { type DrawnFields, drawnFieldsOf } from './drawn-fields.ts';
 import { foldedYaml } from './folded-yaml.ts';
 import own from './folded.module.css';
@@ -23,7 +23,7 @@ import {
 } from '../versions/writes.ts';
 
 const VERSIONS_SHOWN = 3;
-const FEWER_LINES_MAX = 12;
+const FEWER_LINES_MAX = 10;
 
 /** Finds the drawn fields, and has the picture mark them. */
 function useDrawnFields({ object }: Version): DrawnFields {
@@ -40,10 +40,10 @@ function useDrawnFields({ object }: Version): DrawnFields {
 
 function Writer({ write, version }: { readonly write: ObjectEvent; readonly version: Version }) {
   const { trace } = useSession();
-  const isPhone = useIsPhone();
+  const isTight = useIsTight();
   const name = write.manager.replace(
     /^kube-controller-manager$/,
-    isPhone ? 'controller' : 'controller-manager',
+    isTight ? 'controller' : 'controller-manager',
   );
   const isLatest = String(write.resourceVersion) === version.object.metadata.resourceVersion;
   return (
@@ -65,7 +65,7 @@ export function FoldedView({ versions, version }: FoldedViewProps) {
   const drawn = useDrawnFields(version);
   const paths = [...drawn.keys()].join('\n');
   const before = versions.at(-2);
-  // Outside a step, the object's status takes a line above.
+  // Outside a step, the object's status takes a line above, and the rows below matter more.
   const isOfStep = usePanel().selection.cited?.isOfStep === true;
   const linesMax = isOfStep ? undefined : FEWER_LINES_MAX;
   const lines = useMemo(
@@ -84,23 +84,21 @@ export function FoldedView({ versions, version }: FoldedViewProps) {
       <div className={own.yaml} role="group" aria-label={t('evidence.yaml.folded')}>
         {lines.map((line, i) => {
           const write = writes[i];
-          if (line.kind === 'more')
-            return (
-              <button
-                key={`more ${line.path}`}
-                type="button"
-                className={own.more}
-                onClick={() => session.set({ inspectorTab: 'yaml' })}
-              >
-                … {t('evidence.fields.more', { n: line.count })}
-              </button>
-            );
           const Line = drawn.has(line.path) ? 'mark' : 'div';
           return (
             <Line key={line.path} className={own.line}>
               <code>
                 <span>{line.lead} </span>
                 <bdi>{line.value}</bdi>
+                {line.more !== undefined && (
+                  <button
+                    type="button"
+                    className={own.more}
+                    onClick={() => session.set({ inspectorTab: 'yaml' })}
+                  >
+                    … {t('evidence.fields.more', { n: line.more })}
+                  </button>
+                )}
               </code>
               {write && <Writer {...{ write, version }} />}
             </Line>
@@ -122,6 +120,7 @@ interface VersionChooserProps {
 export function VersionChooser({ versions, index, latest, onChoose }: VersionChooserProps) {
   const t = useText();
   const { trace } = useSession();
+  const isOfStep = usePanel().selection.cited?.isOfStep === true;
   const last = Math.min(Math.max(latest, index), Math.max(index + 1, VERSIONS_SHOWN - 1));
   const first = Math.max(0, last - VERSIONS_SHOWN + 1);
   const options = versions.slice(first, last + 1).map((version, i) => {
@@ -143,7 +142,11 @@ export function VersionChooser({ versions, index, latest, onChoose }: VersionCho
           onChange={(id) => onChoose(Number(id))}
         />
       </div>
-      {later > 0 && <span className={css.label}>{t('evidence.versions.later', { n: later })}</span>}
+      {later > 0 && (
+        <span className={css.label}>
+          {t(isOfStep ? 'evidence.versions.steps' : 'evidence.versions.later', { n: later })}
+        </span>
+      )}
     </div>
   );
 }

@@ -10,10 +10,15 @@ import {
   valueText,
 } from '../versions/fields.ts';
 
-export type YamlLine =
-  /** `lead` has the indentation and the key. Only a leaf has a value. */
-  | { readonly kind: 'field'; readonly path: string; readonly lead: string; readonly value?: string }
-  | { readonly kind: 'more'; readonly path: string; readonly count: number };
+export interface YamlLine {
+  readonly path: string;
+  /** The indentation and the key. */
+  readonly lead: string;
+  /** Only a leaf has one. */
+  readonly value?: string;
+  /** How many fields of a top-level section are left out. */
+  readonly more?: number;
+}
 
 const LINES_MAX = 14;
 const CANDIDATES_MAX = 24;
@@ -37,20 +42,17 @@ function linesUnder(object: KubeObject, field: Field, shown: readonly string[], 
     .flatMap((child): YamlLine[] => {
       const { path, key } = child;
       const lead = isList ? `${indent}-` : `${indent}${key}:`;
-      if (childrenOf(child).length === 0)
-        return [{ kind: 'field', path, lead, value: valueText(object, child) }];
+      if (childrenOf(child).length === 0) return [{ path, lead, value: valueText(object, child) }];
       if (!isList) {
         const inner = Array.isArray(child.value) ? indent : `${indent}  `;
-        return [{ kind: 'field', path, lead }, ...linesUnder(object, child, shown, inner)];
+        return [{ path, lead }, ...linesUnder(object, child, shown, inner)];
       }
       return linesUnder(
         object,
         child,
         [...shown, ...namingFields(child, childrenOf(field).length === 1)],
         `${indent}  `,
-      ).map((line, i) =>
-        i === 0 && line.kind === 'field' ? { ...line, lead: `${lead} ${line.lead.trimStart()}` } : line,
-      );
+      ).map((line, i) => (i === 0 ? { ...line, lead: `${lead} ${line.lead.trimStart()}` } : line));
     });
 }
 
@@ -59,8 +61,7 @@ function linesOf(object: KubeObject, shown: readonly string[]): readonly YamlLin
     const alone = { path: '', key: '', value: { [section.key]: section.value } };
     const lines = linesUnder(object, alone, shown, '');
     const count = leavesUnder(section).length - lines.filter((line) => 'value' in line).length;
-    const isFolded = lines.length > 0 && count > 0;
-    return isFolded ? [...lines, { kind: 'more', path: section.path, count } as const] : lines;
+    return lines.map((line, i) => (i === 0 && count > 0 ? { ...line, more: count } : line));
   });
 }
 
@@ -73,7 +74,8 @@ export function foldedYaml(
 ): readonly YamlLine[] {
   const fields = [...fieldsOf(object).values()].filter((field) => !isBookkeeping(field)).sort(byRank);
   const changed = fields.filter(
-    ({ path, value }) => before !== undefined && !jsonEqual(fieldsOf(before).get(path)?.value, value),
+    ({ path, value }) =>
+      before !== undefined && !drawn.includes(path) && !jsonEqual(fieldsOf(before).get(path)?.value, value),
   );
   let shown = ['metadata.name', ...drawn];
   for (const { path } of [...changed.slice(0, CHANGED_MAX), ...fields.slice(0, CANDIDATES_MAX)])

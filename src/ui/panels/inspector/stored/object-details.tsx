@@ -1,18 +1,19 @@
-import { useMemo } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { isObject, type KubeObject, parseApiVersion } from '../../../../kube/json/value.ts';
 import { printerOf } from '../../../../kube/printers/printers.ts';
 import { resourceOfKey } from '../../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { useText } from '../../../kit/i18n.ts';
-import { useObjects, useSessionState } from '../../../session/hooks.ts';
+import { useObjects, usePermits, useSessionState } from '../../../session/hooks.ts';
+import { SelectionBar } from '../../faults/selection-bar.tsx';
 import { ActionBar } from '../action-bar.tsx';
 import { ConditionList } from '../condition-list.tsx';
 import { IngressFacts } from '../ingress-facts.tsx';
-import css from '../inspector.module.css';
 import { logSourcesOf, podsOwnedBy } from '../../../widgets/listings/log-lines.ts';
 import { LogView } from '../log-view.tsx';
+import { OpenRows } from '../open-rows.tsx';
 import { PodFacts } from '../pod-facts.tsx';
-import { RelatedObjects } from '../related-objects.tsx';
+import { RelatedObjects, useRelatedGroups } from '../related-objects.tsx';
 import { PropertyList, Section } from '../section.tsx';
 import { RequestsByNode, RequestsToPod } from '../send-requests.tsx';
 import { ServiceFacts } from '../service-facts.tsx';
@@ -25,41 +26,70 @@ interface ObjectProps {
 /** Kinds whose Pods have logs. */
 const OWNERS = /^(deployments|replicasets|statefulsets|daemonsets|jobs)\b/;
 
-/** The Details tab: commands, facts, related objects, logs and conditions. */
-export function ObjectDetails({ id, object, exists }: ObjectProps & { readonly exists: boolean }) {
+interface ObjectDetailsProps extends ObjectProps {
+  readonly exists: boolean;
+  /** Its line, unless it has a tab. */
+  readonly diagnosis: ReactNode;
+}
+
+/** The rows below an object's fields: its status, commands, related objects, traffic and logs. */
+export function ObjectDetails({ id, object, exists, diagnosis }: ObjectDetailsProps) {
   const t = useText();
+  const canBreak = usePermits('faults');
+  const hasRelated = useRelatedGroups(id).length > 0;
   const isPod = id.startsWith('pods/');
   const conditions = isObject(object['status']) ? object['status']['conditions'] : undefined;
-  return (
+  const network = networkOf({ id, object });
+  const status = (
     <>
-      <div className={css.facts}>
-        {exists && (
-          <Section>
-            <ActionBar id={id} object={object} />
-          </Section>
-        )}
-        {isPod ? <PodFacts pod={object as Pod} /> : <Summary object={object} />}
-        <Network id={id} object={object} />
-      </div>
-      <div className={css.middle}>
-        <RelatedObjects id={id} />
-        {(isPod || OWNERS.test(id)) && <Logs id={id} object={object} />}
-      </div>
-      <div className={css.chain}>
-        {Array.isArray(conditions) && conditions.length > 0 && (
-          <Section title={t('inspector.conditions')}>
-            <ConditionList conditions={conditions} />
-          </Section>
-        )}
-        {isPod && <RequestsToPod id={id} />}
-        <Metadata id={id} object={object} />
-      </div>
+      {diagnosis}
+      {isPod ? <PodFacts pod={object as Pod} /> : <Summary object={object} />}
+      {Array.isArray(conditions) && conditions.length > 0 && (
+        <Section title={t('inspector.conditions')}>
+          <ConditionList conditions={conditions} />
+        </Section>
+      )}
+      {isPod && <RequestsToPod id={id} />}
+      <Metadata id={id} object={object} />
     </>
+  );
+  const commands = (
+    <>
+      <Section>
+        <ActionBar id={id} object={object} />
+      </Section>
+      {canBreak && <SelectionBar isDocked />}
+    </>
+  );
+  return (
+    <OpenRows
+      rows={[
+        {
+          id: 'status',
+          title: t(isPod ? 'evidence.row.containers' : 'evidence.row.status'),
+          content: status,
+        },
+        (isPod || OWNERS.test(id)) && {
+          id: 'logs',
+          title: t('inspector.logs'),
+          content: <Logs id={id} object={object} />,
+          repeatsTitle: true,
+        },
+        network !== undefined && { id: 'network', title: t('evidence.row.traffic'), content: network },
+        hasRelated && {
+          id: 'related',
+          title: t('object.related'),
+          content: <RelatedObjects id={id} />,
+          repeatsTitle: true,
+        },
+        exists && { id: 'commands', title: t('evidence.row.commands'), content: commands },
+      ]}
+    />
   );
 }
 
 /** How requests reach an object or pass through it. */
-function Network({ id, object }: ObjectProps) {
+function networkOf({ id, object }: ObjectProps): ReactNode {
   switch (resourceOfKey(id)) {
     case 'nodes':
       return <RequestsByNode />;
@@ -68,7 +98,7 @@ function Network({ id, object }: ObjectProps) {
     case 'ingresses.networking.k8s.io':
       return <IngressFacts id={id} ingress={object} />;
     default:
-      return null;
+      return undefined;
   }
 }
 

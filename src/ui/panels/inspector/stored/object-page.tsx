@@ -43,7 +43,7 @@ function useChosenVersion(selection: Selection, instant: ShownVersion) {
 
 interface ObjectPageProps {
   readonly diagnosis: ReactNode;
-  /** Without a tab of its own, the diagnosis is a line of Details. */
+  /** Without a tab of its own, the diagnosis is a line of the status. */
   readonly hasDiagnosis: boolean;
   readonly hasProblem: boolean;
   readonly notice: ReactNode;
@@ -105,6 +105,7 @@ interface VersionPageProps extends HeadedProps {
   /** The index of the instant's version. */
   readonly latest: number;
   readonly actions: ReactNode;
+  readonly details: ReactNode;
   readonly onChoose: (index: number) => void;
 }
 
@@ -114,6 +115,7 @@ function VersionPage({
   version,
   latest,
   actions,
+  details,
   onChoose,
 }: VersionPageProps) {
   const t = useText();
@@ -143,6 +145,7 @@ function VersionPage({
           {state === 'forgotten' && <p className={css.lead}>{t('evidence.forgotten.lead')}</p>}
           <FoldedView versions={versions.slice(0, index + 1)} version={version} />
           {!trace.imported && <VersionChooser {...{ versions, index, latest, onChoose }} />}
+          {details}
         </>
       )}
     </Page>
@@ -170,17 +173,10 @@ export function ObjectPage({ diagnosis, hasDiagnosis, hasProblem, notice }: Obje
   const current = trace.objectAt(id, us)?.object as KubeObject | undefined;
   const exists = current !== undefined && current.metadata.uid === object.metadata.uid;
   const actions = exists && !isReadOnly && <ActionsMenuButton id={id} object={current} />;
-  if (tab !== 'details')
-    return <VersionPage {...{ shown, head, version, actions }} latest={instant.index} onChoose={choose} />;
-  const sections = (
-    <>
-      {!hasDiagnosis && exists && <div>{diagnosis}</div>}
-      <ObjectDetails key={id} {...{ id, object, exists }} />
-    </>
+  const details = !isReadOnly && (
+    <ObjectDetails key={id} {...{ id, object, exists }} diagnosis={!hasDiagnosis && exists && diagnosis} />
   );
   return (
-    <Page sections={sections} buttons={actions}>
-      {head}
-    </Page>
+    <VersionPage {...{ shown, head, version, actions, details }} latest={instant.index} onChoose={choose} />
   );
 }

@@ -1,0 +1,230 @@
+/** A packet's request: its way there and back, and why it reached this Pod. */
+import { Eye, Power } from 'lucide-react';
+import type { CSSProperties } from 'react';
+import { observed } from '../../../../protocol/evidence.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
+import type { RuleTraversal } from '../../../../protocol/view-state.ts';
+import { useEndpointNames } from '../../../inside/node-kernel/endpoint-names.ts';
+import { useRuleTraversal } from '../../../inside/node-kernel/use-rule-traversal.ts';
+import { Button } from '../../../kit/button.tsx';
+import { useText } from '../../../kit/i18n.ts';
+import { StatusGlyph } from '../../../kit/status-glyph.tsx';
+import { formatDuration } from '../../../kit/template.ts';
+import { nameInKey, verbWithReason } from '../../../narration/event-text.ts';
+import { setInside } from '../../../session/change-canvas.ts';
+import { highlightHandlers } from '../../../session/highlight.ts';
+import { useFaults, useSession, useSessionState } from '../../../session/hooks.ts';
+import { usePartNames } from '../../../session/use-part-names.ts';
+import { endsOf, opensOrCloses, type RequestPath } from '../../../trace/traffic/request-path.ts';
+import { shortName } from '../../../widgets/objects/short-name.ts';
+import { explainEndpointChoice } from '../endpoint-choice.ts';
+import { OpenRows } from '../open-rows.tsx';
+import { Fact } from '../page-parts.tsx';
+import { useOpenEvidence, usePanel } from '../panel-context.ts';
+import panel from '../panel.module.css';
+import { Axis, Bar } from './bars.tsx';
+import { type Leg, legsOf } from './packet-legs.ts';
+import css from './time.module.css';
+
+const NAME_LETTERS_MAX = 14;
+const CONTROL_PLANE = ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager'];
+
+interface PacketProps {
+  readonly hop: HopEvent;
+  readonly path: RequestPath;
+}
+
+/** Packets that only open a connection ask for nothing yet. */
+const urlPathOf = ({ label }: HopEvent): string =>
+  label.startsWith('/') ? (label.split(' · ', 1)[0] ?? '') : '';
+
+function RequestStatus({ path: { answer, answeredAtUs, isFailed } }: Pick<PacketProps, 'path'>) {
+  const t = useText();
+  const us = useSessionState((state) => state.playheadUs);
+  if (answer === undefined || answeredAtUs > us)
+    return <StatusGlyph status="pending" word={t('inspector.road.waits')} />;
+  const verb = verbWithReason(answer.verb);
+  const isBad = isFailed || Number(answer.verb) >= 400;
+  const word = t(answer.dueAtUs > us ? 'inspector.road.onItsWay' : 'inspector.road.answered', { verb });
+  return <StatusGlyph status={isBad ? 'failed' : 'ready'} word={word} />;
+}
+
+/** The message, and the request that it is part of. */
+export function PacketFacts({ hop, path }: PacketProps) {
+  const t = useText();
+  const { request, stops } = path;
+  const [source, destination] = endsOf(hop).split(' → ');
+  const isResponse = /^\d{3}$/.test(hop.verb);
+  const about = hop.wire === 'packet' ? hop.label.split(' · ').slice(0, -1).join(' · ') : hop.label;
+  return (
+    <>
+      <Fact name={t(hop.wire === 'packet' ? 'evidence.packet' : 'evidence.raw.event')}>
+        <code>
+          <b>{verbWithReason(hop.verb)}</b> {!isResponse && <bdi>{about}</bdi>}
+        </code>
+        {source && destination && <small>{t('evidence.packet.ends', { source, destination })}</small>}
+      </Fact>
+      <Fact name={t('evidence.packet.of')}>
+        <code>
+          <b>{request.verb}</b>{' '}
+          <bdi>
+            {stops[0]?.ends.split(' → ')[1]}
+            {urlPathOf(request)}
+          </bdi>
+        </code>{' '}
+        <small data-inline>
+          <RequestStatus path={path} />
+        </small>
+      </Fact>
+    </>
+  );
+}
+
+interface LegRowProps {
+  readonly leg: Leg;
+  /** When the leg before it ended. */
+  readonly sinceUs: number;
+  readonly shareOf: (us: number) => number;
+  readonly isCurrent: boolean;
+  /** The rule that changed its destination. */
+  readonly passage: RuleTraversal | undefined;
+}
+
+function LegRow({ leg, sinceUs, shareOf, isCurrent, passage }: LegRowProps) {
+  const t = useText();
+  const session = useSession();
+  const open = useOpenEvidence();
+  const { nameOf, kindOf } = usePartNames();
+  const [hop] = leg;
+  const isLater = useSessionState((state) => state.playheadUs < sinceUs);
+  const untilUs = Math.max(...leg.map(({ dueAtUs }) => dueAtUs));
+  const took = formatDuration(untilUs - sinceUs);
+  // A program's time before it sends belongs to its message.
+  const isHandled = kindOf(hop.from) === 'process' && hop.atUs > sinceUs && !opensOrCloses(hop);
+  const notes = [
+    ...(passage ? [t('evidence.packet.dnat', { to: passage.newTo }), 'DNAT'] : []),
+    ...(hop.verb === 'SYN' && leg.length > 1 ? [t('evidence.packet.handshake')] : []),
+    ...(isHandled ? [t('evidence.packet.handled', { took })] : []),
+    took,
+  ];
+  const verbs = [...new Set(leg.map(({ verb }) => verb))].join(', ');
+  return (
+    <button
+      type="button"
+      className={css.stage}
+      aria-current={isCurrent || undefined}
+      data-later={isLater}
+      title={`${nameOf(hop.from)} → ${nameOf(hop.to)}`}
+      onClick={() => open(observed(...leg))}
+      {...highlightHandlers(session, [hop.to])}
+    >
+      <span className={css.hop}>
+        <b>{verbs}</b> {leg.length === 1 && `→ ${shortName(nameOf(hop.to), NAME_LETTERS_MAX)}`}
+      </span>{' '}
+      <Bar shares={[sinceUs, untilUs].map(shareOf)} colour="var(--w-packet)" notes={notes} />
+    </button>
+  );
+}
+
+/** Why this Pod, with the way to the rules that said so. */
+function EndpointChoice({ passage }: { readonly passage: RuleTraversal }) {
+  const t = useText();
+  const session = useSession();
+  const nameOf = useEndpointNames();
+  const exchange = session.trace.hopById(passage.event)?.exchange ?? 0;
+  const [first] = session.trace.byExchange(exchange);
+  const isReused = first?.wire === 'packet' && first.verb !== 'SYN';
+  return (
+    <div className={css.detail}>
+      <p className={css.about}>{t('evidence.packet.choice', { from: passage.to, to: passage.newTo })}</p>
+      <p>{t.say(explainEndpointChoice(passage, nameOf))}</p>
+      {isReused && <p>{t('inspector.road.why.open')}</p>}
+      <div className={panel.row}>
+        <Button icon={Eye} onClick={() => setInside(session, { part: passage.kernel })}>
+          {t('inspector.road.rules', { node: nameInKey(passage.kernel) })}
+        </Button>
+      </div>
+    </div>
+  );
+}
+
+/** The components that had nothing to do with the request, and the proof: without them it goes as well. */
+function NotInvolved({ kinds }: { readonly kinds: readonly string[] }) {
+  const t = useText();
+  const session = useSession();
+  const { isReadOnly } = usePanel();
+  const faults = useFaults();
+  const parts = session.state.roster.filter(({ kind }) => kinds.includes(kind)).map(({ id }) => id);
+  const stops = faults.filter(({ fault }) => fault.kind === 'stop' && parts.includes(fault.part));
+  const isStopped = stops.length > 0;
+  const toggle = () => {
+    const begin = isStopped ? [] : parts.map((part) => ({ kind: 'stop', part }) as const);
+    void session.act({ kind: 'faults', begin, heal: stops.map(({ id }) => id) });
+    session.playhead.play();
+  };
+  return (
+    <div className={css.detail}>
+      <p>{t('inspector.road.notAsked.why', { parts: kinds.join(', ') })}</p>
+      {!isReadOnly && (
+        <div className={panel.row}>
+          <Button icon={Power} onClick={toggle}>
+            {t(isStopped ? 'inspector.road.startThem' : 'inspector.road.stopThem')}
+          </Button>
+        </div>
+      )}
+    </div>
+  );
+}
+
+export function PacketPath({ hop, path }: PacketProps) {
+  const t = useText();
+  const { trace } = useSession();
+  const { kindOf } = usePartNames();
+  const endpointName = useEndpointNames();
+  // Each program on the way may have asked for a Service, and rules have chosen a Pod for it.
+  const first = useRuleTraversal(path.exchanges[0]) ?? undefined;
+  const second = useRuleTraversal(path.exchanges[1]) ?? undefined;
+  const passages = [first, second].filter((passage) => passage !== undefined);
+  const legs = legsOf(trace, path, hop);
+  const ends = legs.map((leg) => Math.max(...leg.map(({ dueAtUs }) => dueAtUs)));
+  const startUs = legs[0]?.[0].atUs ?? hop.atUs;
+  const totalInUs = Math.max(startUs + 1, ...ends) - startUs;
+  const passageOf = ([one]: Leg) =>
+    passages.find(({ kernel, newTo }) => one.from === kernel && endsOf(one).endsWith(` → ${newTo}`));
+  const asked = new Set<string>(path.stops.map(({ part }) => kindOf(part)));
+  return (
+    <>
+      <section
+        className={css.waterfall}
+        style={{ '--end': 1 } as CSSProperties}
+        aria-label={t('inspector.road')}
+      >
+        <Axis title={t('inspector.road')} end={1} totalInUs={totalInUs} />
+        {legs.map((leg, i) => (
+          <LegRow
+            key={leg[0].id}
+            leg={leg}
+            sinceUs={Math.min(leg[0].atUs, ends[i - 1] ?? startUs)}
+            shareOf={(us) => (us - startUs) / totalInUs}
+            isCurrent={leg.includes(hop)}
+            passage={passageOf(leg)}
+          />
+        ))}
+      </section>
+      <OpenRows
+        rows={[
+          ...passages.map((passage) => ({
+            id: String(passage.event),
+            title: t('inspector.road.why', { name: endpointName(passage.newTo) }),
+            content: <EndpointChoice passage={passage} />,
+          })),
+          {
+            id: 'idle',
+            title: t('inspector.road.notAsked'),
+            content: <NotInvolved kinds={CONTROL_PLANE.filter((kind) => !asked.has(kind))} />,
+          },
+        ]}
+      />
+    </>
+  );
+}
