@@ -40,7 +40,7 @@ test('an arrow opens its request down to the WAL, a card its version, and Next c
   await expect(panel).toContainText('kube-controller-manager sent POST pods');
   await inPanel(page, 'Back').click();
   await inPanel(page, /^All messages/).click();
-  await expect(panel.getByRole('row', { name: /Txn put pods/ })).toBeVisible();
+  await expect(panel.getByRole('row', { name: /Txn put Pod/ })).toBeVisible();
   expect(page.session.playhead.us).toBe(us);
 
   await page.locator('[data-focus^="record:pods/"]').first().click();
