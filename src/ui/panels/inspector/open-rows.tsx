@@ -14,7 +14,9 @@ export interface OpenRow {
 export function OpenRows({ rows }: { readonly rows: readonly (OpenRow | false)[] }) {
   const [open, setOpen] = useState<string>();
   const opened = useRef<HTMLDivElement>(null);
-  useEffect(() => void opened.current?.scrollIntoView({ block: 'nearest' }), [open]);
+  useEffect(() => {
+    opened.current?.scrollIntoView({ block: 'nearest' });
+  }, [open]);
   return (
     <div>
       {rows

@@ -86,7 +86,7 @@ export function FoldedView({ versions, version }: FoldedViewProps) {
           const write = writes[i];
           const Line = drawn.has(line.path) ? 'mark' : 'div';
           return (
-            <Line key={line.path} className={own.line}>
+            <Line key={line.path} className={own.line} data-written={write !== undefined}>
               <code>
                 <span>{line.lead} </span>
                 <bdi>{line.value}</bdi>
