@@ -1,5 +1,5 @@
 /** Saves the replays of a random sample of commands, for a reader to mark. */
-import { appendFileSync, mkdirSync, rmSync } from 'node:fs';
+import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { actionStory } from '../../../src/ui/replay/action-story.ts';
 import type { TerminalCommand } from '../../../src/ui/trace/terminal-commands.ts';
@@ -7,6 +7,7 @@ import type { FigurePage } from '../figure-page.ts';
 import type { PictureSettings, stepPictures } from '../step-pictures.ts';
 import type { CourseCommand } from './course.ts';
 import { playCommand } from './play.ts';
+import { recordOf } from './run-record.ts';
 
 export interface SampleSettings extends PictureSettings {
   readonly picturesOf: typeof stepPictures;
@@ -45,6 +46,7 @@ async function saveReplay(
   const last = played.typed.at(-1) as TerminalCommand;
   const steps = actionStory(played.trace, played.action, t);
   const pictures = settings.picturesOf(played, steps, settings);
+  writeFileSync(join(folder, `${name}.txt`), recordOf(played));
   const files: string[] = [];
   for (let i = 0; i < pictures.length; i += FRAMES_PER_FILE) {
     const file = `${name}-${files.length + 1}.png`;
