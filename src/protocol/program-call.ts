@@ -61,6 +61,8 @@ export type ProgramResult =
   | { readonly kind: 'missing-program'; readonly name: string }
   /** One of several tables, in the order of the output. */
   | { readonly kind: 'table'; readonly resource: string; readonly rows: number }
+  /** A container or its runtime has reported something that the model lacks. */
+  | { readonly kind: 'remote-gap' }
   /** The exit code of a command in a container. */
   | { readonly kind: 'remote-exit'; readonly code: number }
   | { readonly kind: 'listening'; readonly host: string; readonly port: number; readonly podPort?: number }

@@ -1,6 +1,6 @@
 /** The stories of actions that were not typed in a terminal, and that write nothing. */
 import { fact } from '../../protocol/cited-text.ts';
-import { observed } from '../../protocol/evidence.ts';
+import { observed, stateOf } from '../../protocol/evidence.ts';
 import type { HopEvent, LogEvent, NoteEvent, PhaseEvent } from '../../protocol/trace.ts';
 import { KUBECTL } from '../cluster-model/components/topology.ts';
 import { isApiRequest, isWatchEvent, nearestCause } from '../cluster-model/objects/writes.ts';
@@ -8,6 +8,7 @@ import type { Translate } from '../kit/i18n.ts';
 import type { ReplayStep } from '../narration/story-step.ts';
 import { isMachineNote } from '../trace/machines.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
+import { clientsAt } from '../trace/traffic/responses.ts';
 import { CLIENTS } from '../trace/traffic/traffic-log.ts';
 import { callOf } from '../cluster-model/messages/calls.ts';
 import type { Command } from './command/command.ts';
@@ -74,17 +75,17 @@ function machinePicture(trace: TraceWindow, action: NoteEvent, untilUs: number, 
 }
 
 function shotOf(trace: TraceWindow, action: NoteEvent, untilUs: number, t: Translate): Picture {
-  const { code, part, params, atUs } = action;
+  const { code, part, atUs } = action;
   if (isMachineNote(code)) return machinePicture(trace, action, untilUs, t);
   if (part === CLIENTS) {
-    const n = Number.parseInt(String(params['line']));
+    const n = clientsAt(trace, atUs)?.perSecond ?? 0;
     const first = hopsOf({ trace, action }, untilUs).find(
       ({ from, role }) => from === CLIENTS && role === 'request',
     );
     const sent = n > 0 && first && nodeOf(first.to) !== '' ? [first] : [];
     const verb = t('replay.fault.request');
     const flows = sent.map((hop) => ({ stops: [USERS, hop.to], verb, evidence: observed(hop) }));
-    const said = caption('traffic', 'traffic', { n: fact(n, observed(action)) });
+    const said = caption('traffic', 'traffic', { n: fact(n, stateOf(CLIENTS, atUs)) });
     return { ...said, atUs: sent[0]?.atUs ?? atUs, picture: { flows } };
   }
   const request = requestOf(trace, action, untilUs);

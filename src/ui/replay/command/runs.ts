@@ -44,6 +44,7 @@ const NO_FAILURES = new Set([
   'tunnel',
   'network',
   'not-simulated',
+  'remote-gap',
   'unfinished',
   'version',
   'no-dependencies',

@@ -143,4 +143,10 @@ describe('an action that no line can name', () => {
   ])('%s', (_name, action, steps) => {
     check(cluster(), run(action), steps);
   });
+
+  test('a change of traffic states the rate that the clients have', () => {
+    const action = run({ kind: 'traffic', traffic: { ...traffic, perSecond: 3 } });
+    const [first] = actionStory(cluster().trace, action, translatorFor('en'));
+    expect(first?.what.params).toEqual({ n: 3 });
+  });
 });

@@ -95,14 +95,9 @@ export function withPrompt(
   return staysOpen({ ...terminal, lines: [...terminal.lines, { text: `${prompt} _`, colour }] });
 }
 
-/** A container's programs report a gap in the model only as a line on their stderr. */
-const GAP =
-  /^(?:\(Kube Orrery\b(?!: the real image may set)|kube-orrery: )|^error: .*(?:\(Kube Orrery: |: kube-orrery: )/m;
-
 /** The simulator said that it cannot do this. */
-export const isBeyondModel = ({ run, output }: Exchange): boolean =>
-  resultOf(run, 'not-simulated') !== undefined ||
-  output.some(({ stream, text }) => stream === 'stderr' && GAP.test(text));
+export const isBeyondModel = ({ run }: Exchange): boolean =>
+  (resultOf(run, 'not-simulated') ?? resultOf(run, 'remote-gap')) !== undefined;
 
 /** Beside the other places, long lines wrap. Columns would not survive that. */
 export function terminalBox(

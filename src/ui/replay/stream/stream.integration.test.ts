@@ -87,6 +87,14 @@ test('kubectl run --rm shows its output before the Pod is deleted', () => {
   expect(captions.join('\n')).toMatch(/kubectl attaches.*kubectl deletes/s);
 });
 
+test.each([
+  ['kubectl exec box -- cat /absent', 'replay.stream.exit.why'],
+  ['kubectl exec box -- sh -c "ulimit -n 5"', 'replay.stream.limit.why'],
+])('%s is explained by %s', (line, code) => {
+  const action = perform(harness, line);
+  expect(actionStory(harness.trace, action, translatorFor('en')).at(-1)?.why.code).toBe(code);
+});
+
 test('a main process that is killed is shown as exited', () => {
   const action = perform(harness, 'kubectl exec deploy/web -- kill 1');
   perform(harness, 'sleep 2');

@@ -34,6 +34,16 @@ const NO_ROUTE_IN_US = 3_060_000;
 
 /** Every program begins a message about a gap in the model with this, and none begins one with a user's text. */
 const GAP = /^(?:error: )?kube-orrery: /;
+/** A container has no other channel than its stderr, so the simulator marks its own lines there. */
+const REMOTE_GAP =
+  /^(?:\(Kube Orrery\b(?!: the real image may set)|kube-orrery: )|^error: .*(?:\(Kube Orrery: |: kube-orrery: )/m;
+
+/** Turns the simulator's own notices on stderr into the program's results. */
+export function reportGaps(draft: Draft, job: Job, stderr: string): void {
+  if (GAP.test(stderr))
+    updateProgram(draft, job, { results: [{ kind: 'not-simulated', notice: stderr.split('\n')[0] ?? '' }] });
+  else if (REMOTE_GAP.test(stderr)) updateProgram(draft, job, { results: [{ kind: 'remote-gap' }] });
+}
 
 const EFFECT_NAMES = [
   'print',
@@ -64,10 +74,7 @@ function carryOut(draft: Draft, job: Job, todo: Effect): void {
   const { state, config, context } = draft;
   switch (todo.do) {
     case 'print':
-      if (todo.stream === 'stderr' && GAP.test(todo.text))
-        updateProgram(draft, job, {
-          results: [{ kind: 'not-simulated', notice: todo.text.split('\n')[0] ?? '' }],
-        });
+      if (todo.stream === 'stderr') reportGaps(draft, job, todo.text);
       return emit(draft, job, {
         stream: todo.stream,
         text: todo.isExact ? todo.text : `${todo.text}\n`,

@@ -9,7 +9,7 @@ import { normalizeErrorResponse } from '../status-text.ts';
 import type { NoAnswer } from '../types.ts';
 import { responseLogLines } from '../verbose.ts';
 import { type Draft, findJob, putJob, type TerminalTimer } from './draft.ts';
-import { answerJob, guardJob } from './job.ts';
+import { answerJob, guardJob, reportGaps } from './job.ts';
 import { listenLocally, onTunnelReply } from './local-connections.ts';
 import { emit, emitLine } from './output.ts';
 import { apiserverFor, cancelRequest, withdrawRequest } from './requests.ts';
@@ -44,6 +44,7 @@ function onResponse(draft: Draft, job: WaitingJob, raw: HttpResponse): void {
 
 function onExecChunk(draft: Draft, job: WaitingJob, { stdout, stderr }: ExecChunk): void {
   emit(draft, job, { stream: 'stdout', text: stdout });
+  reportGaps(draft, job, stderr);
   emit(draft, job, { stream: streamForErrors(job.pending.ask, stderr), text: stderr });
 }
 
