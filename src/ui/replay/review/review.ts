@@ -6,7 +6,7 @@ import type { AccessFacts, SceneFacts } from '../../../protocol/request-facts.ts
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { TONES } from '../../shapes/basics.ts';
-import { chainOf } from '../../story/motions/gates.ts';
+import { chainOf, isMissingAccount, userLinkOf } from '../../story/motions/gates.ts';
 import { authorizationOf } from '../../trace/api-requests/authorization.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { Run } from '../command/runs.ts';
@@ -50,11 +50,6 @@ const step = (kind: string, name: string, more: Partial<Step> = {}): Step => ({
   ...more,
 });
 
-function userStep(user: string, more: Partial<Step> = {}): Step {
-  const name = user.replace(/^system:serviceaccount:[^:]*:/, '');
-  return step(name === user ? 'User' : 'ServiceAccount', name, more);
-}
-
 const RBAC = 'rbac.authorization.k8s.io';
 
 /** Cites the objects among the steps. A Role or a RoleBinding is in `namespace`. */
@@ -78,8 +73,8 @@ function withRecords(
 }
 
 function accessReview({ call, lines, run, cluster, t }: Question, access: AccessFacts): Review {
-  const { verb, resource, subresource, path, namespace } = access.attributes;
-  const wanted = `${verb} ${resource ?? path}${subresource && `/${subresource}`}`;
+  const { verb, resource, name, subresource, path, namespace } = access.attributes;
+  const wanted = `${verb} ${[resource ?? path, name, subresource].filter(Boolean).join('/')}`;
   const { by } = authorizationOf(cluster.trace, access, cluster.us);
   const [answer, verdict] = by === 'nobody' ? (['no', TONES.bad] as const) : (['yes', TONES.good] as const);
   const isBuiltIn = by === 'superuser' || by === 'node';
@@ -87,9 +82,10 @@ function accessReview({ call, lines, run, cluster, t }: Question, access: Access
     ...chainOf(access, wanted, cluster, t),
     ...(isBuiltIn ? [step(t('replay.review.allowed'), wanted)] : []),
   ];
-  const why = firstOf<'builtIn' | 'unbound' | 'yes' | 'no'>(
+  const why = firstOf<'builtIn' | 'noAccount' | 'unbound' | 'yes' | 'no'>(
     [
       [isBuiltIn, 'builtIn'],
+      [isMissingAccount(access.user, cluster), 'noAccount'],
       [chain[1]?.isMissing === true, 'unbound'],
     ],
     answer,
@@ -105,7 +101,7 @@ function accessReview({ call, lines, run, cluster, t }: Question, access: Access
     response: answer,
     verdict,
     ...caption(`review.${answer}`, `review.${why}`, {
-      name: requestFact(userStep(access.user).name, call),
+      name: requestFact(userLinkOf(access.user, cluster).name, call),
       wanted: requestFact(wanted, call),
     }),
   };
@@ -119,7 +115,7 @@ function ruleLines(lines: readonly OutputLine[]): readonly OutputLine[] {
     const isUsual = resource === '' || resource.startsWith('selfsubject');
     const text = `${resource || urls}${names.startsWith('[') && names !== '[]' ? ` ${names}` : ''}   ${verbs}`;
     return resource === 'Resources'
-      ? { text: text.toUpperCase() }
+      ? { text: `RESOURCE OR URL   ${verbs.toUpperCase()}` }
       : { text, ...(!isUsual && { key: 'own' }) };
   });
 }
@@ -145,7 +141,8 @@ function rulesReview({ call, facts, lines, cluster, t }: Question): Review {
   const roles = [...new Map(all.map((role) => [`${role.kind}/${role.name}`, role])).values()]
     .toSorted((a, b) => Number(a.name.startsWith('system:')) - Number(b.name.startsWith('system:')))
     .slice(0, SIBLINGS_MAX + 1);
-  const user = userStep(facts.user);
+  const user = userLinkOf(facts.user, cluster);
+  const why = isMissingAccount(facts.user, cluster) ? 'review.noAccount' : 'review.rules';
   const granted = roles.map(({ kind, name }, i) =>
     step(kind, name, { isSibling: i > 0, ...(!name.startsWith('system:') && { key: 'own' }) }),
   );
@@ -154,7 +151,7 @@ function rulesReview({ call, facts, lines, cluster, t }: Question): Review {
     steps: withRecords([user, ...granted], facts.user, namespace, cluster),
     lines: ruleLines(lines),
     response: t('replay.review.rules'),
-    ...caption('review.rules', 'review.rules', { name: requestFact(user.name, call) }),
+    ...caption('review.rules', why, { name: requestFact(user.name, call) }),
   };
 }
 
@@ -162,7 +159,7 @@ function identityReview({ call, facts, lines, run, cluster, t }: Question): Revi
   const { user, groups, credential } = facts;
   const source = 'as' in run.flags ? 'impersonated' : credential;
   const keyOf = ({ text }: OutputLine) => /^(Username|Groups) /.exec(text)?.[1];
-  const own = userStep(user, { key: 'Username' });
+  const own = { ...userLinkOf(user, cluster), key: 'Username' };
   return {
     title: t('scene.gate.authentication'),
     steps: [
@@ -214,7 +211,7 @@ function otherReview({ call, facts: { kind = '', user }, lines, cluster, t }: Qu
   return {
     title: kind,
     steps: [
-      ...withRecords([userStep(user)], user, '', cluster),
+      ...withRecords([userLinkOf(user, cluster)], user, '', cluster),
       step(t('replay.review.asks'), kind),
       step(t('replay.review.answer'), 'status', { key: '' }),
     ],

@@ -1,7 +1,7 @@
 /** A request passes kube-apiserver's checks. */
 import { allows } from '../../../kube/api/rbac-rules.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
-import type { Role } from '../../../kube/types/rbac.ts';
+import type { PolicyRule, Role } from '../../../kube/types/rbac.ts';
 import { observed } from '../../../protocol/evidence.ts';
 import type { AccessFacts } from '../../../protocol/request-facts.ts';
 import type { HopEvent, PhaseEvent } from '../../../protocol/trace.ts';
@@ -18,6 +18,31 @@ import type { Motion } from '../poses/motion.ts';
 import { verbOf } from './sender.ts';
 
 const shortUser = (user: string): string => user.replace(/^system:serviceaccount:[^:]*:/, '');
+
+/** Whether the name is that of a ServiceAccount which does not exist. `--as` accepts any name. */
+export function isMissingAccount(user: string, cluster: Snapshot): boolean {
+  const [, , namespace] = user.split(':');
+  return shortUser(user) !== user && !cluster.get(`serviceaccounts/${namespace}/${shortUser(user)}`);
+}
+
+export const userLinkOf = (user: string, cluster: Snapshot): ChainLink =>
+  shortUser(user) === user || isMissingAccount(user, cluster)
+    ? { kind: 'User', name: user, isMissing: false }
+    : { kind: 'ServiceAccount', name: shortUser(user), isMissing: false };
+
+/** A wildcard grants more than was asked for. */
+function ruleText(
+  { verbs, resources = [], apiGroups = [] }: PolicyRule,
+  wanted: string,
+  t: Translate,
+): string {
+  const [verb = '', resource = ''] = wanted.split(' ');
+  const hasAllVerbs = verbs.includes('*');
+  const hasAllResources = resources.includes('*') && apiGroups.includes('*');
+  if (hasAllVerbs && hasAllResources) return t('stage.rule.all');
+  if (hasAllVerbs) return `${resource}: ${t('stage.rule.verbs')}`;
+  return hasAllResources ? `${verb} ${t('stage.rule.resources')}` : wanted;
+}
 
 /** The most complete path from the user to the permission. */
 export function chainOf(
@@ -39,14 +64,11 @@ export function chainOf(
     name: name ?? t('stage.none'),
     isMissing: name === undefined,
   });
-  const user = link(
-    shortUser(access.user) === access.user ? 'User' : 'ServiceAccount',
-    shortUser(access.user),
-  );
+  const user = userLinkOf(access.user, cluster);
   if (decision.by === 'superuser' || decision.by === 'node')
     return [user, link('Group', decision.by === 'node' ? 'system:nodes' : 'system:masters')];
   const rule = grant?.rule
-    ? link(t('stage.rule'), wanted)
+    ? link(t('stage.rule'), ruleText(grant.rule, wanted, t))
     : { kind: t('stage.noRule'), name: wanted, isMissing: true };
   if (grant)
     return [
@@ -63,16 +85,16 @@ export function chainOf(
     ...index.list<Role>('roles.rbac.authorization.k8s.io', access.attributes.namespace),
     ...index.list<Role>('clusterroles.rbac.authorization.k8s.io'),
   ];
-  const role = roles.find(
-    ({ object }) => !isSystemObject(object) && object.rules?.some((one) => allows(one, access.attributes)),
-  );
+  const ruleIn = ({ rules }: Role) => rules?.find((one) => allows(one, access.attributes));
+  const role = roles.find(({ object }) => !isSystemObject(object) && ruleIn(object));
+  const unbound = role && ruleIn(role.object);
   return [
     user,
     link('RoleBinding', undefined),
     role
       ? { ...link(role.object.kind, role.object.metadata.name), record: cluster.evidenceOf(role.key) }
       : link('Role', undefined),
-    role ? link(t('stage.rule'), wanted) : rule,
+    unbound ? link(t('stage.rule'), ruleText(unbound, wanted, t)) : rule,
   ];
 }
 
