@@ -14,6 +14,11 @@ const t = translatorFor('en');
 const harness = openStoryHarness(42, 'standard');
 
 const FILES = {
+  'limits.yaml': `{apiVersion: v1, kind: LimitRange, metadata: {name: wide, namespace: kube-public},
+    spec: {limits: [{type: Container, max: {memory: 512Mi}}]}}`,
+  'namesakes.yaml': ['default', 'kube-public']
+    .map((name) => `{apiVersion: v1, kind: ConfigMap, metadata: {name: same, namespace: ${name}}}`)
+    .join('\n---\n'),
   'unready.yaml': `{apiVersion: v1, kind: Pod, metadata: {name: unready},
     spec: {containers: [{name: app, image: "nginx:1.27", readinessProbe: {tcpSocket: {port: 81}}}]}}`,
   'job.yaml': `{apiVersion: batch/v1, kind: Job, metadata: {name: hello}, spec: {ttlSecondsAfterFinished: 1,
@@ -35,6 +40,30 @@ test('a request that impersonates a component gets its response', () => {
   const words = wordsOf('kubectl auth can-i get pods --as=system:serviceaccount:kube-system:default');
   expect(words).not.toContain('no response');
   expect(words).toContain('|no|');
+});
+
+test.each(['get pods', '--list'])('can-i %s draws no ServiceAccount that does not exist', (question) => {
+  const words = wordsOf(`kubectl auth can-i ${question} --as=system:serviceaccount:default:ghost`);
+  expect(words).toContain('|User|');
+  expect(words).not.toContain('|ServiceAccount|');
+});
+
+test('a wildcard is not drawn as the narrow rule that was asked for', () => {
+  perform(harness, 'kubectl create clusterrolebinding jane --clusterrole=cluster-admin --user=jane');
+  expect(wordsOf('kubectl auth can-i create pods --as=jane')).toContain('|Rule|all verbs on all resources|');
+});
+
+test('namesakes in two namespaces are told apart', () => {
+  const words = wordsOf('kubectl create -f namesakes.yaml');
+  expect(words).toContain('|namespace|kube-public|');
+  expect(words).toContain('|namespace|default|');
+});
+
+test('a table in a report keeps each value under its heading', () => {
+  perform(harness, 'kubectl create -f limits.yaml', FILES);
+  const rows = wordsOf('kubectl describe limitrange wide -n kube-public').split('|');
+  const columnOf = (start: string, cell: string) => rows.find((row) => row.startsWith(start))?.indexOf(cell);
+  expect(columnOf('Container ', '512Mi')).toBe(columnOf('Type ', 'Max') ?? 'a heading');
 });
 
 test('a Pod that is not Ready has no status "False"', () => {

@@ -19,6 +19,8 @@ export interface OutputLine {
   readonly isFaint?: boolean;
   /** It names the columns of a table, or some of them. */
   readonly isHeading?: boolean;
+  /** A row of dashes follows it, as in the tables of `kubectl describe`. */
+  readonly isUnderlined?: boolean;
   /** It stays too, without a highlight. On a table's header: the user chose every column. */
   readonly isKept?: boolean;
   /** Lines of a lower rank stay longer. A highlighted one has -1, and a plain one its indentation. */
@@ -44,6 +46,7 @@ const [ORDINARY, DECISIVE, ASKED, NAMING] = [-30, 40, 70, 100];
 const DECISIVE_COLUMN =
   /^(?:NODE|IP|MESSAGE|DESCRIPTION|REASON|STATUS|PORT\(S\)|ENDPOINTS|TARGETS|CLAIM|KIND|APIVERSION|SHORTNAMES)$/;
 const HEADER = /^[A-Z][A-Z\d()%/_. -]*(?:\([a-z%]+\))?(?: {2,}[A-Z][\w()%/ .-]*)+$/;
+const UNDERLINE = /^-+(?: {2,}-+)+$/;
 /** A table loses these first, in this order. */
 const ROUTINE_COLUMNS = [
   'AGE',
@@ -73,18 +76,20 @@ export function linesOf(output: readonly Printed[]): readonly OutputLine[] {
     .flatMap((event) => {
       const { text, stream, isHarmless, isFromStage } = event;
       const isLogged = isVerbose && stream === 'stderr' && !/^(?:error|The )/i.test(text);
-      return text.split('\n').map((line) => ({
+      return text.split('\n').map((line, i, all) => ({
         text: line.replaceAll('\t', '   ').replace(GAP_ADVICE, ' …').trimEnd(),
         isError: stream === 'stderr' && !isHarmless && !isLogged && !isNotice(event),
         ...(stream === 'stderr' && { stderrOf: isFromStage ? ('stage' as const) : ('client' as const) }),
         ...(isLogged && { rank: NOISE }),
+        ...(UNDERLINE.test(all[i + 1] ?? '') && { isUnderlined: true }),
       }));
     })
     .filter(({ text }) => text !== '')
     .slice(0, LINES_MAX);
 }
 
-export const isHeader = ({ text }: OutputLine): boolean => HEADER.test(text.replace(/ +…$/, ''));
+export const isHeader = ({ text, isUnderlined = false }: OutputLine): boolean =>
+  isUnderlined || HEADER.test(text.replace(/ +…$/, ''));
 
 /** Breaks code after a space or a comma, or else inside a word. The last line gets all that is left. */
 export function wrapCode(text: string, font: Font, width: number, linesMax: number): readonly string[] {

@@ -95,9 +95,12 @@ export function commandBox(
   const typed = `$ ${command.startsWith(`${name} `) && /^(?:kubectl|helm)$/.test(name) ? command.slice(name.length + 1) : command}`;
   return column(
     {},
-    ...wrapCode(typed.replace(/(<<.*)\n[^]*/, '$1').replaceAll(/\s+/g, ' '), style, width, linesMax).map(
-      (line) => text(clipText(line, style, width + 0.02), style),
-    ),
+    ...wrapCode(
+      typed.replace(/(<<.*)\n[^]*/, '$1').replaceAll(/\s*[\n\t]\s*/g, ' '),
+      style,
+      width,
+      linesMax,
+    ).map((line) => text(clipText(line, style, width + 0.02), style)),
   );
 }
 

@@ -127,7 +127,7 @@ function pipelineOf(read: Reading): Pipeline | undefined {
   const template = templateOf(read);
   const commands = [template, ...shellStagesOf(read)]
     .filter(Boolean)
-    .map((one) => one.replaceAll(/\s+/g, ' '));
+    .map((one) => one.replaceAll(/\s*[\n\t]\s*/g, ' '));
   const sheets = sources.flatMap(({ returned }) => returned).map(({ object }) => cluster.colourOf(object));
   const input = template ? t('replay.read.wholeRecords', { n: sheets.length }) : t('replay.read.whole');
   return commands.length > 0 && sheets.length > 0 && !hasError(read)

@@ -76,6 +76,12 @@ export function cellFieldsOf({ key, object }: KeyedObject, lines: readonly Outpu
   return own ? sourcesOf(object, namedCellsOf(lines, own)) : [];
 }
 
+/** A field deep in the record, such as a volume's `path`, must not look like one of the record's own. */
+function withParent(leaf: Leaf): Field {
+  const names = leaf.path.filter((one) => !WRAPPER.test(one));
+  return names.length > 2 ? { ...leaf, name: names.slice(-2).join('.') } : leaf;
+}
+
 /** The fields whose name and value a filter has kept on one line, the shortest first. */
 export function keptFieldsOf({ object }: KeyedObject, lines: readonly OutputLine[]): readonly Field[] {
   const texts = lines
@@ -85,6 +91,7 @@ export function keptFieldsOf({ object }: KeyedObject, lines: readonly OutputLine
     texts.some((text) => ` ${text}`.includes(` ${name} ${value} `.toLowerCase().replaceAll(/[\s:]+/g, ' ')));
   return (object.kind === 'Secret' ? [] : leavesOf(object))
     .filter((field) => field.value !== '' && field.name !== 'name' && isKept(field))
+    .map(withParent)
     .toSorted((a, b) => a.name.length + a.value.length - b.name.length - b.value.length);
 }
 

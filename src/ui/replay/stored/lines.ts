@@ -135,7 +135,13 @@ export function linesOfObject(object: KubeObject, t: Translate): readonly Line[]
     .filter(([name]) => kind !== 'CronJob' || /^(?:schedule|suspend)$|image$/.test(name))
     .map(([name, value]) => masked(object, { name, value }));
   return kind === 'ServiceAccount'
-    ? [{ name: 'username', value: `system:serviceaccount:${metadata.namespace}:${metadata.name}` }, ...lines]
+    ? [
+        {
+          name: t('replay.stored.identity'),
+          value: `system:serviceaccount:${metadata.namespace}:${metadata.name}`,
+        },
+        ...lines,
+      ]
     : lines;
 }
 

@@ -102,8 +102,14 @@ export function cardOf(entries: readonly KeyedObject[], scene: Scene): Card {
   const { cluster, writes, t } = scene;
   const { key, object } = entries[0] as KeyedObject;
   const write = writes.find((one) => one.key === key);
-  const [own = [], ...others] = entries.map((entry) => linesOf(entry, scene));
   const { namespace } = object.metadata;
+  const namespaces = new Set(writes.flatMap((one) => one.object.metadata.namespace ?? []));
+  // A heading may have no room for the namespace, which is all that tells two namesakes apart.
+  const namespaceLines = ({ object: { metadata } }: KeyedObject) =>
+    write && namespaces.size > 1 && metadata.namespace
+      ? [{ name: 'namespace', value: metadata.namespace }]
+      : [];
+  const [own = [], ...others] = entries.map((entry) => [...namespaceLines(entry), ...linesOf(entry, scene)]);
   const isGone = write !== undefined && !write.after;
   return {
     key,
@@ -117,7 +123,9 @@ export function cardOf(entries: readonly KeyedObject[], scene: Scene): Card {
       others.every((lines) => lines.some((one) => one.name === name && one.value === value)),
     ),
     ...(isGone && { note: t('stage.gone') }),
-    ...(write && namespace !== undefined && { scope: t('replay.stored.namespace', { namespace }) }),
+    ...(write &&
+      namespace !== undefined &&
+      namespaces.size === 1 && { scope: t('replay.stored.namespace', { namespace }) }),
   };
 }
 

@@ -158,7 +158,7 @@ export function forwardShots(stream: Stream): readonly Shot[] {
           forward,
           terminalBox(local === '' ? terminal : staysOpen(terminal), sketch, roomsOf(sketch)),
           {
-            ...legsOf(t('replay.stream.tunnel'), false, local !== '' && t('replay.stream.replies')),
+            ...legsOf(t('replay.stream.tunnel'), false, local !== '' && t('replay.stream.accepted')),
             localPort: local,
             sections: relaySectionsOf(stream, atUs),
           },

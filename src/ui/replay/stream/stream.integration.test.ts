@@ -39,7 +39,7 @@ const COMMANDS: readonly (readonly [line: string, pictures: string, texts: reado
   ['kubectl cp box:/etc/hosts hosts', 'route copyOut', ['tar']],
   ['kubectl exec -it box -- sh', 'route shell', ['sh']],
   ['hostname', 'typed', ['your session', 'hostname', 'stdin']],
-  ['kubectl port-forward svc/web 8081:80 &', 'route forward', ['bypassed', '8081', '80', 'replies']],
+  ['kubectl port-forward svc/web 8081:80 &', 'route forward', ['bypassed', '8081', '80', 'accepted']],
   ['curl localhost:8081', 'tunnel', ['localhost:8081', 'bypassed', '200', '<h1>Welcome to nginx!</h1>']],
   ['kubectl port-forward box 8082:81 &', 'route forward', ['81']],
   ['curl localhost:8082', 'portClosed', ['81', 'error']],
