@@ -36,6 +36,6 @@ export function recordOf({ trace, action }: Played): string {
       const text = textOf(trace, event);
       return text === undefined ? [] : `${seconds} ${text.slice(0, LINE_LETTERS_MAX)}`;
     });
-  const before = keys.filter((key) => !/^(?:clusterrole|leases\.|events\/)/.test(key));
+  const before = keys.filter((key) => !/^(?:leases\.|events\/)/.test(key));
   return `Before: ${before.join(' ')}\n\n${lines.join('\n')}\n`;
 }

@@ -62,8 +62,8 @@ test('namesakes in two namespaces are told apart', () => {
 test('a table in a report keeps each value under its heading', () => {
   perform(harness, 'kubectl create -f limits.yaml', FILES);
   const rows = wordsOf('kubectl describe limitrange wide -n kube-public').split('|');
-  const columnOf = (start: string, cell: string) => rows.find((row) => row.startsWith(start))?.indexOf(cell);
-  expect(columnOf('Container ', '512Mi')).toBe(columnOf('Type ', 'Max') ?? 'a heading');
+  const columnOf = (start: RegExp, cell: string) => rows.find((row) => start.test(row))?.indexOf(cell);
+  expect(columnOf(/^Container\s+memory/, '512Mi')).toBe(columnOf(/^Type\s/, 'Max') ?? 'a heading');
 });
 
 test('a Pod that is not Ready has no status "False"', () => {

@@ -167,9 +167,11 @@ function deletionFacts(result: Result): readonly Fact[] {
     (one) => created.has(uidOf(one)) && !latestOf(one, cluster) && !requests.some((own) => isSame(own, one)),
   );
   const others = countOf(dependentsOf(named, result).map((one) => finalEvidenceOf(one, result)));
+  // A namespace's contents are not its dependents, and they include Events, which are not counted.
+  const isNamespace = named.some(({ object }) => object.kind === 'Namespace');
   return [
     ...fact('evicted', gone.get('evicted') ?? [], result),
-    ...fact(name, named, result, { pods }, { others }),
+    ...fact(name, named, result, { pods }, { others, isNamespace }),
     ...fact('superseded', superseded, result),
     ...fact('temporary', gone.get('temporary') ?? [], result),
     ...fact('expired', expired, result),

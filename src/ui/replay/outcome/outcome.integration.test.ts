@@ -147,7 +147,7 @@ const CASES: readonly Case[] = [
     WEB,
     /^Progressing/,
   ],
-  ['kubectl delete deployment web', 'ok', /Garbage collector.*web is deleted, with at least/, WEB, /^gone$/],
+  ['kubectl delete deployment web', 'ok', /Garbage collector.*web is deleted, along with/, WEB, /^gone$/],
   [
     'kubectl apply -f app.yaml',
     'ok',
@@ -164,7 +164,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl delete -f coins.yaml',
     'ok',
-    /ReplicaSet ×5 deleted Pod ×5 deleted.*10 objects are deleted, with at least 15/,
+    /ReplicaSet ×5 deleted Pod ×5 deleted.*10 objects are deleted, along with 15/,
     /^deployments/,
     /^gone$/,
   ],
@@ -230,7 +230,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl delete namespace shop',
     'ok',
-    /Namespace controller.*shop is deleted, with at least/,
+    /Namespace controller.*shop is deleted, along with/,
     /^namespaces/,
     /^gone$/,
   ],

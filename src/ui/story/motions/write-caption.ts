@@ -133,6 +133,8 @@ function podCreateWording(writes: Writes, pod: Write, cluster: Snapshot): Wordin
       after === 'ready' ? 'create.ordered' : 'create.stateful',
       { pod: citedNameOf(pod), claims: objectCountOf(claims) },
     ];
+  // The Pods of a StatefulSet keep their names.
+  if (owner === 'StatefulSet') return ['reconcile', 'create', 'create.stateful'];
   if (after === 'mark' || (writes[0].cause && isAbandoned(writes[0].cause)))
     return ['reconcile', 'create', 'create.replacement'];
   return ['reconcile', 'create', owner === 'DaemonSet' ? 'create.daemon' : 'create.pods'];
