@@ -42,9 +42,8 @@ export const linkWire = (id: string, kind: string, points: Path, pairs: readonly
   target: { kind: 'link', id: kind, label: '', keys: pairs.map((pair) => pair.join('~')) },
 });
 
-/** While the Evidence panel is open, a wire from above or below stops at kube-apiserver, so that none seems to pass through. */
-const endsInPort = ({ isPanelOpen, hub }: Routes, wire: Path): boolean =>
-  isPanelOpen && wire.at(-1)?.y !== hub.y;
+/** A wire from above or below stops at kube-apiserver, so that none seems to pass through it to etcd. */
+const endsInPort = ({ hub }: Routes, wire: Path): boolean => wire.at(-1)?.y !== hub.y;
 
 export function portItems(routes: Routes): readonly Item[] {
   const paint = surface(GROUND, { stroke: QUIET, strokeWidth: 1.6, radius: PORT_SIZE });

@@ -60,8 +60,8 @@ export class Routes {
   readonly hub: Point;
   /** Packets between nodes travel along this line. */
   readonly laneX: number;
-  readonly isPanelOpen: boolean;
   readonly hasWideLane: boolean;
+  readonly #isPanelOpen: boolean;
   readonly #rects: ReadonlyMap<string, Rect>;
   readonly #subjects = new Map<string, Rect>();
   readonly #isStacked: boolean;
@@ -77,7 +77,7 @@ export class Routes {
     for (const { target, rect: at } of items)
       for (const key of target ? (target.keys ?? [target.id]) : []) this.#subjects.set(key, at);
     this.hub = point(rightOf(this.rectOf('apiserver')) - RAIL_INSET.right, centreOf(this.rectOf('gates')).y);
-    this.isPanelOpen = panel !== undefined;
+    this.#isPanelOpen = panel !== undefined;
     this.hasWideLane = panel?.isOfPacket === true;
     this.laneX = rightOf(this.rectOf('nodes')) + (this.hasWideLane ? WIDE_LANE.nodes : 8);
   }
@@ -135,7 +135,7 @@ export class Routes {
         : elbowBetween(box, apiserver);
     }
     if (isNodeCard(card)) return this.#nodeWire(box);
-    if (card === SCHEDULER && this.isPanelOpen) return this.#vertical(box, this.hub.x - SCHEDULER_SHIFT);
+    if (card === SCHEDULER && this.#isPanelOpen) return this.#vertical(box, this.hub.x - SCHEDULER_SHIFT);
     if (card === ETCD || card === SCHEDULER) return this.#vertical(box, this.hub.x);
     if (card === CONTROLLERS) return this.#vertical(box, apiserver.x + RAIL_INSET.left);
     const [x, y] = [
