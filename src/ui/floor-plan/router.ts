@@ -22,15 +22,22 @@ const COSTS = {
   along: 25,
   beside: 1,
   crossing: 12,
-  offCentre: 0.12,
   bypass: 1.5,
 } as const;
-/** An arrowhead needs a straight piece, and so does a rounded corner. */
-const STRAIGHT = 16;
+/**
+ * An arrowhead needs a `straight` piece before it. A hollow arrow is wider, so it needs a longer one, aims at the middle of
+ * a box's side, and goes `deep` into the box that it passes.
+ */
+const LOOKS = {
+  solid: { straight: 16, offCentre: 0.12, deep: 14, bypassHeight: 56 },
+  hollow: { straight: 36, offCentre: 1.5, deep: 44, bypassHeight: 28 },
+} as const;
+/** A rounded corner needs a straight piece too. */
 const CORNER = 11;
-const BYPASS_HEIGHT = 56;
 /** Right, down, left and up. */
 const STEPS = [point(1, 0), point(0, 1), point(-1, 0), point(0, -1)] as const;
+
+type Look = (typeof LOOKS)[keyof typeof LOOKS];
 
 export interface Obstacles {
   /** Texts, icons and labels. */
@@ -106,12 +113,12 @@ const distanceTo = (box: Rect, { x, y }: Point): number =>
   Math.max(box.x - x, 0, x - rightOf(box)) + Math.max(box.y - y, 0, y - bottomOf(box));
 
 /** What it costs to cross a box's outline at this point in this direction. */
-function portCost(box: Rect, at: Point, direction: number): number {
+function portCost(box: Rect, at: Point, direction: number, { offCentre }: Look): number {
   const centre = centreOf(box);
   const isLevel = direction % 2 === 0;
   const offset = Math.abs(isLevel ? at.y - centre.y : at.x - centre.x);
   const reach = (isLevel ? box.height : box.width) / 2;
-  return (offset / PITCH) * COSTS.offCentre + (offset > Math.max(PITCH / 2, reach - CORNER) ? COSTS.text : 0);
+  return (offset / PITCH) * offCentre + (offset > Math.max(PITCH / 2, reach - CORNER) ? COSTS.text : 0);
 }
 
 /** The point on the box's side that faces `direction`, level with `at`. */
@@ -131,7 +138,7 @@ interface Visit {
   readonly before: Visit | undefined;
 }
 
-function startsOf(grid: Grid, from: Rect): readonly Pick<Visit, 'cell' | 'direction' | 'cost'>[] {
+function startsOf(grid: Grid, from: Rect, look: Look): readonly Pick<Visit, 'cell' | 'direction' | 'cost'>[] {
   return STEPS.flatMap((step, direction) => {
     const length = direction % 2 === 0 ? from.height : from.width;
     return Array.from({ length: Math.floor(length / PITCH) + 1 }, (_, i) => {
@@ -140,7 +147,8 @@ function startsOf(grid: Grid, from: Rect): readonly Pick<Visit, 'cell' | 'direct
     })
       .flat()
       .map((cell) => {
-        const cost = portCost(from, grid.pointOf(cell), direction) + (grid.costs[direction % 2]?.[cell] ?? 0);
+        const cost =
+          portCost(from, grid.pointOf(cell), direction, look) + (grid.costs[direction % 2]?.[cell] ?? 0);
         return { cell, direction, cost };
       });
   });
@@ -156,16 +164,23 @@ function pathOf(grid: Grid, last: Visit, from: Rect, to: Rect): Path {
   return simplified([onSide(from, grid.pointOf(first.cell), first.direction), ...points.toReversed()]);
 }
 
-const bendCost = (from: Rect, to: Rect, at: Point): number =>
-  COSTS.bend * (distanceTo(to, at) < STRAIGHT || distanceTo(from, at) < CORNER ? 8 : 1);
+const bendCost = (from: Rect, to: Rect, at: Point, { straight }: Look): number =>
+  COSTS.bend * (distanceTo(to, at) < straight || distanceTo(from, at) < CORNER ? 8 : 1);
 
 /** A wire that runs beside `via` and only dips into it would seem to bypass it. */
-function gridAround(via: Rect | undefined, obstacles: Obstacles, area: Rect): Grid {
+function gridAround(via: Rect | undefined, obstacles: Obstacles, area: Rect, { bypassHeight }: Look): Grid {
   const grid = new Grid(area, obstacles);
   if (via === undefined) return grid;
-  for (const y of [via.y - BYPASS_HEIGHT, bottomOf(via)])
-    grid.add({ ...via, y, height: BYPASS_HEIGHT }, COSTS.bypass, 0);
+  for (const y of [via.y - bypassHeight, bottomOf(via)])
+    grid.add({ ...via, y, height: bypassHeight }, COSTS.bypass, 0);
   return grid;
+}
+
+function coreOf(via: Rect, { deep }: Look): Rect {
+  const inset = Math.min(LOOKS.solid.deep, via.height / 2 - PITCH);
+  const extra = Math.max(0, Math.min(deep - LOOKS.solid.deep, via.width / 4 - inset));
+  const core = inflate(via, -inset);
+  return { ...core, x: core.x + extra, width: core.width - 2 * extra };
 }
 
 /** From the outline of `from` to that of `to`, through the middle of `via`. Undefined if one lies inside the other. */
@@ -175,10 +190,12 @@ export function routeBetween(
   via: Rect | undefined,
   obstacles: Obstacles,
   area: Rect,
+  isHollow: boolean,
 ): Path | undefined {
   if (overlaps(from, to)) return undefined;
-  const grid = gridAround(via, obstacles, area);
-  const core = via && inflate(via, -Math.min(14, via.height / 2 - PITCH));
+  const look = LOOKS[isHollow ? 'hollow' : 'solid'];
+  const grid = gridAround(via, obstacles, area, look);
+  const core = via && coreOf(via, look);
   const queue = new DueQueue<Visit>(() => true);
   const best = new Float32Array(grid.columns * grid.rows * 8).fill(Number.POSITIVE_INFINITY);
   const onward = core ? distanceTo(to, centreOf(core)) - (core.width + core.height) / 2 : 0;
@@ -193,18 +210,18 @@ export function routeBetween(
     const state = cell * 8 + direction * 2 + Number(hasPassed);
     const isEnd = contains(to, at);
     const isEarly = !hasPassed && later.some((box) => contains(box, at));
-    const total = cost + (isEnd ? portCost(to, at, direction) : 0) + (isEarly ? COSTS.card : 0);
+    const total = cost + (isEnd ? portCost(to, at, direction, look) : 0) + (isEarly ? COSTS.card : 0);
     if (contains(from, at) || (isEnd && !hasPassed) || total >= (best[state] ?? 0)) return;
     best[state] = total;
     const left = hasPassed ? distanceTo(to, at) : distanceTo(core, at) + Math.max(0, onward);
     sequence += 1;
     queue.push({ dueUs: total + left / PITCH, sequence, cell, direction, hasPassed, cost: total, before });
   };
-  for (const { cell, direction, cost } of startsOf(grid, from)) reach(cell, direction, cost);
+  for (const { cell, direction, cost } of startsOf(grid, from, look)) reach(cell, direction, cost);
   for (let visit = queue.pop(); visit !== undefined; visit = queue.pop()) {
     const at = grid.pointOf(visit.cell);
     if (contains(to, at)) return pathOf(grid, visit, from, to);
-    const bend = bendCost(from, to, at);
+    const bend = bendCost(from, to, at, look);
     for (const [direction, step] of STEPS.entries()) {
       const next = point(at.x + step.x * PITCH, at.y + step.y * PITCH);
       const cell = grid.cellAt(next);

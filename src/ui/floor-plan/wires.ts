@@ -123,11 +123,11 @@ export class WireDrawer {
     }
   }
 
-  #route(a: End, through: End | undefined, b: End): Routed | undefined {
+  #route(a: End, through: End | undefined, b: End, isHollow = false): Routed | undefined {
     const [from, via, to] = [a, through, b].map((end) => this.rectOf(end));
     if (from === undefined || to === undefined) return undefined;
     const obstacles = this.#obstaclesFor(via ? [from, to, via] : [from, to]);
-    const path = routeBetween(from, to, via, obstacles, this.#sketch.area);
+    const path = routeBetween(from, to, via, obstacles, this.#sketch.area, isHollow);
     return path && { path, obstacles, passed: via && shareIn(path, via) };
   }
 
@@ -190,7 +190,7 @@ export class WireDrawer {
   /** `all` has the picture's messages, which are drawn in the order of their turns. */
   message(message: Message, id: string, all: readonly Message[]): void {
     const { from, via, to, verb, outcome, turn, evidence } = message;
-    const routed = this.#route(from, via, to);
+    const routed = this.#route(from, via, to, isInferred(evidence));
     if (routed === undefined) return;
     const { path, obstacles, passed } = routed;
     const route = routeThrough(path, 0);
