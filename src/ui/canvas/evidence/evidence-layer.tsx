@@ -61,18 +61,30 @@ function Tip({ summary, anchor }: { readonly summary: Summary; readonly anchor: 
   );
 }
 
-function Ring({ box, radius }: { readonly box: Rect; readonly radius: number }) {
+interface RingProps {
+  readonly box: Rect;
+  readonly radius: number;
+  readonly isFramed?: boolean | undefined;
+}
+
+/** A card's ring lies on its border, because its neighbour may be only a few pixels away. */
+function Ring({ box, radius, isFramed }: RingProps) {
   const isWord = box.height <= WORD_HEIGHT_MAX;
-  const gap = isWord ? 2.25 : 2.75;
+  const gap = isFramed ? 0.5 : isWord ? 2.25 : 2.75;
   return (
     <rect {...inflate(box, gap)} rx={isWord ? 4 : radius + gap} className={css.ring} data-word={isWord} />
   );
 }
 
 /** An arrow's halo leaves out its labels, which get a ring. */
-function Halo({ shape: { paths, labelBoxes, box, evidence } }: { readonly shape: CitedShape }) {
+function Halo({ shape: { paths, labelBoxes, box, evidence, isFramed } }: { readonly shape: CitedShape }) {
   const clip = useId();
-  if (paths.length === 0) return <Ring box={box} radius={6} />;
+  if (paths.length === 0) return <Ring box={box} radius={6} isFramed={isFramed} />;
+  const rings = labelBoxes.map((label) => (
+    <Ring key={boxPath(label)} box={label} radius={label.height / 2} />
+  ));
+  // A halo would fill a hollow arrow.
+  if (isInferred(evidence) && rings.length > 0) return rings;
   return (
     <>
       <clipPath id={clip}>
@@ -84,19 +96,24 @@ function Halo({ shape: { paths, labelBoxes, box, evidence } }: { readonly shape:
         className={css.halo}
         clipPath={`url(#${clip})`}
       />
-      {labelBoxes.map((label) => (
-        <Ring key={boxPath(label)} box={label} radius={label.height / 2} />
-      ))}
+      {rings}
     </>
   );
 }
 
-const ShapeButton = memo(function ShapeButton({ shape }: { readonly shape: CitedShape }) {
+interface ShapeButtonProps {
+  readonly shape: CitedShape;
+  readonly current?: string | undefined;
+}
+
+const ShapeButton = memo(function ShapeButton({ shape, current }: ShapeButtonProps) {
   const t = useText();
   const session = useSession();
   const names = usePartNames();
   const { id, evidence, label, box, paths, labelBoxes, holes } = shape;
-  const isSelected = useSessionState(({ selection }) => clickedCitationOf(selection)?.shape === id);
+  const isSelected = useSessionState(
+    ({ selection }) => (current ?? clickedCitationOf(selection)?.shape) === id,
+  );
   const button = useRef<SVGPathElement>(null);
   const [anchor, setAnchor] = useState<DOMRect>();
   const point = () => setAnchor(button.current?.getBoundingClientRect());
@@ -200,23 +217,27 @@ interface EvidenceLayerProps {
   readonly hasTargets?: boolean;
   /** The frame is drawn over the picture, and is not the picture itself. */
   readonly isOverlay?: boolean;
+  /** The shape that has the ring, instead of the one that was clicked. */
+  readonly current?: string;
 }
 
-export const EvidenceLayer = memo(({ frame, hasTargets = false, isOverlay = false }: EvidenceLayerProps) => {
-  const panel = use(EvidencePanelState);
-  const hasPanel = panel !== 'none';
-  const shapes = useMemo(
-    () => (hasPanel ? citedShapesOf(frame, hasTargets) : []),
-    [frame, hasTargets, hasPanel],
-  );
-  if (!hasPanel) return null;
-  return (
-    <g data-evidence-layer>
-      {panel === 'open' && !isOverlay && <DrawnFields frame={frame} />}
-      {shapes.map((shape) => (
-        <ShapeButton key={shape.id} shape={shape} />
-      ))}
-      {panel === 'open' && !isOverlay && <Insets frame={frame} />}
-    </g>
-  );
-});
+export const EvidenceLayer = memo(
+  ({ frame, hasTargets = false, isOverlay = false, current }: EvidenceLayerProps) => {
+    const panel = use(EvidencePanelState);
+    const hasPanel = panel !== 'none';
+    const shapes = useMemo(
+      () => (hasPanel ? citedShapesOf(frame, hasTargets) : []),
+      [frame, hasTargets, hasPanel],
+    );
+    if (!hasPanel) return null;
+    return (
+      <g data-evidence-layer>
+        {panel === 'open' && !isOverlay && <DrawnFields frame={frame} />}
+        {shapes.map((shape) => (
+          <ShapeButton key={shape.id} {...{ shape, current }} />
+        ))}
+        {panel === 'open' && !isOverlay && <Insets frame={frame} />}
+      </g>
+    );
+  },
+);

@@ -4,6 +4,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Cited } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { Frame } from '../../diagram/frame.ts';
+import type { PathLeg } from '../../pictures/cluster/messages/request-trails.ts';
 import type { Session } from '../../session/session.ts';
 
 /** Where the page has no panel, as in an export or a small embed, evidence cannot be clicked. */
@@ -35,6 +36,8 @@ interface HeldPicture {
   readonly marked: readonly string[];
   /** While it is set, the picture shows etcd's members. */
   readonly entry?: ReplicatedEntry | undefined;
+  /** One direction of the request path that the panel lists. It replaces the latest steps' trails. */
+  readonly path?: readonly PathLeg[] | undefined;
 }
 
 const stores = new WeakMap<Session, StoreApi<HeldPicture>>();

@@ -14,6 +14,8 @@ export interface CitedShape {
   readonly label: ShapeLabel;
   /** What takes the focus: the card, the arrow's label, or else the middle of the arrow. */
   readonly box: Rect;
+  /** It is a card with a border of its own. */
+  readonly isFramed?: boolean;
   readonly paths: readonly Path[];
   readonly labelBoxes: readonly Rect[];
   /** Targets inside it, which keep their own clicks. */
@@ -72,6 +74,8 @@ function labelOf(texts: readonly Item[], isArrow: boolean): ShapeLabel {
 
 const MESSAGES = 'events:';
 
+export const arrowIdOf = (events: readonly number[]): string => MESSAGES + events.join();
+
 /** Whether a shape's id is that of an arrow of recorded messages. */
 export const isArrowId = (id: string): boolean => id.startsWith(MESSAGES);
 
@@ -81,7 +85,7 @@ function arrowsOf(wires: readonly Wire[]): readonly Arrow[] {
   for (const { id: wireId, evidence, points, target } of wires.filter(isCited)) {
     const path = simplified(points);
     if (path.length < 2 || target?.kind === 'link') continue;
-    const id = evidence.kind === 'observed' ? MESSAGES + evidence.events.join() : wireId;
+    const id = evidence.kind === 'observed' ? arrowIdOf(evidence.events) : wireId;
     const arrow = arrows.get(id) ?? { id, evidence, paths: [], labels: [] };
     arrow.paths.push(path);
     arrows.set(id, arrow);
@@ -139,7 +143,17 @@ export function citedShapesOf(
     if (arrow !== undefined) continue;
     const { id, evidence, rect: box } = item;
     const label = labelOf(texts.get(id) ?? [], false);
-    cards.push({ id, evidence, label, box, paths: [], labelBoxes: [], holes: holesIn(item, buttons) });
+    const isFramed = item.paint !== undefined && item.paint.kind !== 'text';
+    cards.push({
+      id,
+      evidence,
+      label,
+      box,
+      isFramed,
+      paths: [],
+      labelBoxes: [],
+      holes: holesIn(item, buttons),
+    });
   }
   const shapes = arrows.map(({ id, evidence, paths, labels: own }): CitedShape => {
     // An arrow's number and its verb may be separate labels.

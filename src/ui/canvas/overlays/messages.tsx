@@ -1,5 +1,6 @@
 /** Messages at their true times, for slow motion and stepping. In Live, only those that are stuck. */
 import { type MouseEvent, useEffect, useMemo } from 'react';
+import { useStore } from 'zustand';
 import { observed } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import {
@@ -20,6 +21,7 @@ import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { isTraffic } from '../../trace/traffic/traffic-log.ts';
 import { useAppColours } from '../../widgets/objects/app-colour.ts';
+import { heldPictureOf } from '../evidence/panel-link.ts';
 import type { Story } from '../input/use-story.ts';
 import { captionFocusAt, captionFocusHop } from '../../cluster-model/steps/caption-focus.ts';
 import { recordIn } from '../../cluster-model/messages/message-record.ts';
@@ -93,6 +95,8 @@ function Message({
   // Both stop time, so that the message does not run away.
   const onClick = () => {
     session.playhead.pause();
+    // A packet's path needs the terminal's room.
+    if (isTraffic(hop.wire)) session.set({ isTerminalAside: true });
     session.select(selection);
   };
   const onContextMenu = (event: MouseEvent) => {
@@ -195,6 +199,7 @@ export function Messages({ routes, story, onSelectedAt }: MessagesProps) {
   const showsBackground = useSessionState(
     ({ depth, ambient }) => !isLive && (depth === 3 || (depth === 2 && ambient)),
   );
+  const listed = useStore(heldPictureOf(session), ({ path }) => path);
   const currentAt = (now: number) => captionFocusHop(captionFocusAt(session, now));
   const hopsAt = (now: number) =>
     read(now, {
@@ -222,12 +227,16 @@ export function Messages({ routes, story, onSelectedAt }: MessagesProps) {
     (current !== 0 ||
       !cards.has(routes.topology.cardOf(hop.to) ?? '') ||
       (hop.wire === 'cri' && hop.subject !== frame?.current.step.subject));
+  // A listed path has its own labels, and other requests would seem to be part of it.
+  const isBesideListed = ({ hop }: PlacedMessage) =>
+    listed !== undefined &&
+    (hop.id === selected ? listed.some((leg) => leg.hop.id === selected) : isTraffic(hop.wire));
   const at = messages.find(({ hop }) => hop.id === selected)?.at;
   useEffect(() => at && onSelectedAt(at), [at, onSelectedAt]);
   return (
     <g aria-label={t('canvas.tokens')} role="group">
       {messages
-        .filter((message) => !(hidesOthers && isDimmed(message)))
+        .filter((message) => !(hidesOthers && isDimmed(message)) && !isBesideListed(message))
         .map((message) => (
           <Message
             key={message.hop.id}

@@ -1,16 +1,44 @@
-/** The numbered trails of the latest story steps. */
+/** The numbered trails of the latest story steps, or of the request that the Evidence panel lists. */
 
 import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import { heldPictureOf } from '../evidence/panel-link.ts';
+import { arrowIdOf } from '../evidence/shapes.ts';
 import { EvidenceLayer } from '../evidence/evidence-layer.tsx';
-import { useAtPlayhead, useSession } from '../../session/hooks.ts';
+import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import type { Story } from '../input/use-story.ts';
 import { trailsAt } from '../../pictures/cluster/messages/trails.ts';
 import { useStable } from '../use-stable.ts';
 import { FrameView } from '../frame-view.tsx';
 import type { ClusterFrame } from '../../pictures/cluster/layout/cluster-layout.ts';
 import { drawMessageTrails } from '../../pictures/cluster/messages/message-trails.ts';
+import { drawRequestPath, type PathLeg } from '../../pictures/cluster/messages/request-trails.ts';
 
-export function Trails({ story, drawn }: { readonly story: Story; readonly drawn: ClusterFrame }) {
+interface TrailsProps {
+  readonly story: Story;
+  readonly drawn: ClusterFrame;
+}
+
+export function Trails({ story, drawn }: TrailsProps) {
+  const path = useStore(heldPictureOf(useSession()), (picture) => picture.path);
+  return path ? <RequestTrails {...{ path, drawn }} /> : <StepTrails {...{ story, drawn }} />;
+}
+
+function RequestTrails({ path, drawn }: { readonly path: readonly PathLeg[]; readonly drawn: ClusterFrame }) {
+  const sentCount = useSessionState(
+    ({ playheadUs }) => path.filter(({ hop }) => hop.atUs <= playheadUs).length,
+  );
+  const selected = useSessionState(({ selection }) => Number(selection?.id));
+  const frame = useMemo(() => drawRequestPath(drawn, path, sentCount), [drawn, path, sentCount]);
+  return (
+    <g data-trails={frame.wires.length}>
+      <FrameView frame={frame} />
+      <EvidenceLayer frame={frame} current={arrowIdOf([selected])} isOverlay />
+    </g>
+  );
+}
+
+function StepTrails({ story, drawn }: TrailsProps) {
   const { trace, storySteps } = useSession();
   const frame = useAtPlayhead(story);
   const trails = frame

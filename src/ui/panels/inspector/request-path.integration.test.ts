@@ -7,6 +7,7 @@ import { recentSyncEnds, syncReasonOf } from '../../inside/node-kernel/proxy-syn
 import { captionForEvent } from '../../narration/captions/caption-events.ts';
 import { requestPathOf } from '../../trace/traffic/request-path.ts';
 import { explainEndpointChoice } from './endpoint-choice.ts';
+import { legsOf, outboundOf, translatedLegOf } from './observed/packet-legs.ts';
 import { traceWindowOf, trafficFixture } from './testing/traffic-fixture.ts';
 
 await loadCatalog('zh-CN');
@@ -52,6 +53,17 @@ describe('the road of a request', () => {
     }
   });
 
+  test('has its DNAT where the request leaves the first kernel, also for a Pod on that node', () => {
+    const targets = requestPaths.flatMap((path) => {
+      const passage = path?.answer?.verb === '200' ? passageOf(path.request.exchange) : undefined;
+      if (path === undefined || passage === undefined) return [];
+      const [hop] = translatedLegOf(trace, legsOf(trace, path, path.request), passage) ?? [];
+      expect(hop).toMatchObject({ verb: 'GET', from: 'kernel/node-1' });
+      return hop?.wire;
+    });
+    expect(new Set(targets)).toEqual(new Set(['packet', 'syscall']));
+  });
+
   test('ends at the node when nobody listens', () => {
     const refused = requestPaths.filter((requestPath) => requestPath?.isFailed === true);
     expect(refused.length).toBeGreaterThan(10);
@@ -86,6 +98,8 @@ describe('the road of a request', () => {
         web,
       ]);
       expect(requestPath?.answer?.id).toBe(10);
+      const legs = requestPath ? legsOf(own, requestPath, requestPath.request) : [];
+      expect(outboundOf(legs).map(({ id }) => id)).toEqual([1, 2, 3, 4, 5]);
     }
   });
 

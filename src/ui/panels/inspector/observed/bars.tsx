@@ -13,7 +13,9 @@ function placeNote(notes: readonly string[], from: number, to: number, trackInEm
   const room = { after: 1 - to, inside: to - from, before: from } as const;
   const places = ['inside', 'after', 'before'] as const;
   for (const text of notes) {
-    const place = places.find((one) => room[one] * trackInEm >= widthInEm(text) + 0.7);
+    const place = places.find(
+      (one) => room[one] * trackInEm >= widthInEm(text) + (one === 'inside' ? 1.2 : 0.7),
+    );
     if (place !== undefined) return { text, place };
   }
   return { text: notes.at(-1) ?? '', place: room.after >= room.before ? 'after' : 'before' };

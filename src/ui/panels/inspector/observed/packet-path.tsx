@@ -1,9 +1,11 @@
 /** A packet's request: its way there and back, and why it reached this Pod. */
-import { Eye, Power } from 'lucide-react';
-import type { CSSProperties } from 'react';
+import { Eye, Power, Shuffle } from 'lucide-react';
+import { type CSSProperties, Fragment, useEffect } from 'react';
 import { observed } from '../../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import type { RuleTraversal } from '../../../../protocol/view-state.ts';
+import { heldPictureOf } from '../../../canvas/evidence/panel-link.ts';
+import { useStable } from '../../../canvas/use-stable.ts';
 import { useEndpointNames } from '../../../inside/node-kernel/endpoint-names.ts';
 import { useRuleTraversal } from '../../../inside/node-kernel/use-rule-traversal.ts';
 import { Button } from '../../../kit/button.tsx';
@@ -11,6 +13,7 @@ import { useText } from '../../../kit/i18n.ts';
 import { StatusGlyph } from '../../../kit/status-glyph.tsx';
 import { formatDuration } from '../../../kit/template.ts';
 import { nameInKey, verbWithReason } from '../../../narration/event-text.ts';
+import type { PathLeg } from '../../../pictures/cluster/messages/request-trails.ts';
 import { setInside } from '../../../session/change-canvas.ts';
 import { highlightHandlers } from '../../../session/highlight.ts';
 import { useFaults, useSession, useSessionState } from '../../../session/hooks.ts';
@@ -23,7 +26,7 @@ import { Fact } from '../page-parts.tsx';
 import { useOpenEvidence, usePanel } from '../panel-context.ts';
 import panel from '../panel.module.css';
 import { Axis, Bar } from './bars.tsx';
-import { type Leg, legsOf } from './packet-legs.ts';
+import { type Leg, legsOf, outboundOf, translatedLegOf } from './packet-legs.ts';
 import css from './time.module.css';
 
 const NAME_LETTERS_MAX = 14;
@@ -86,11 +89,13 @@ interface LegRowProps {
   readonly sinceUs: number;
   readonly shareOf: (us: number) => number;
   readonly isCurrent: boolean;
-  /** The rule that changed its destination. */
-  readonly passage: RuleTraversal | undefined;
+  /** A handshake has none. */
+  readonly number: number | undefined;
+  /** The picture has an arrow with its number. */
+  readonly isDrawn: boolean;
 }
 
-function LegRow({ leg, sinceUs, shareOf, isCurrent, passage }: LegRowProps) {
+function LegRow({ leg, sinceUs, shareOf, isCurrent, number, isDrawn }: LegRowProps) {
   const t = useText();
   const session = useSession();
   const open = useOpenEvidence();
@@ -102,7 +107,6 @@ function LegRow({ leg, sinceUs, shareOf, isCurrent, passage }: LegRowProps) {
   // A program's time before it sends belongs to its message.
   const isHandled = kindOf(hop.from) === 'process' && hop.atUs > sinceUs && !opensOrCloses(hop);
   const notes = [
-    ...(passage ? [t('evidence.packet.dnat', { to: passage.newTo }), 'DNAT'] : []),
     ...(hop.verb === 'SYN' && leg.length > 1 ? [t('evidence.packet.handshake')] : []),
     ...(isHandled ? [t('evidence.packet.handled', { took })] : []),
     took,
@@ -119,11 +123,39 @@ function LegRow({ leg, sinceUs, shareOf, isCurrent, passage }: LegRowProps) {
       {...highlightHandlers(session, [hop.to])}
     >
       <span className={css.hop}>
+        <i data-drawn={number === undefined ? undefined : isDrawn}>{number}</i>
         <b>{verbs}</b> {leg.length === 1 && `→ ${shortName(nameOf(hop.to), NAME_LETTERS_MAX)}`}
       </span>{' '}
       <Bar shares={[sinceUs, untilUs].map(shareOf)} colour="var(--w-packet)" notes={notes} />
     </button>
   );
+}
+
+/** It happens inside a kernel, between two messages. */
+function DnatRow({ passage: { kernel, to, newTo } }: { readonly passage: RuleTraversal }) {
+  const t = useText();
+  return (
+    <p className={css.dnat}>
+      <span className={css.hop}>
+        <i>
+          <Shuffle aria-hidden />
+        </i>
+        {t('evidence.packet.dnat', { node: nameInKey(kernel) })}
+      </span>{' '}
+      <code>
+        {to} → <b>{newTo}</b>
+      </code>
+    </p>
+  );
+}
+
+function usePathInPicture(listed: readonly PathLeg[]): void {
+  const store = heldPictureOf(useSession());
+  const path = useStable(listed);
+  useEffect(() => {
+    store.setState({ path: path.length > 0 ? path : undefined });
+    return () => store.setState({ path: undefined });
+  }, [store, path]);
 }
 
 /** Why this Pod, with the way to the rules that said so. */
@@ -189,27 +221,41 @@ export function PacketPath({ hop, path }: PacketProps) {
   const ends = legs.map((leg) => Math.max(...leg.map(({ dueAtUs }) => dueAtUs)));
   const startUs = legs[0]?.[0].atUs ?? hop.atUs;
   const totalInUs = Math.max(startUs + 1, ...ends) - startUs;
-  const passageOf = ([one]: Leg) =>
-    passages.find(({ kernel, newTo }) => one.from === kernel && endsOf(one).endsWith(` → ${newTo}`));
+  const passageOf = new Map(passages.map((passage) => [translatedLegOf(trace, legs, passage)?.[0], passage]));
+  const numbered = legs
+    .filter(([one]) => !opensOrCloses(one))
+    .map(([one], i) => ({ hop: one, number: i + 1, isTranslated: passageOf.has(one) }));
+  const outbound = outboundOf(legs);
+  // Both directions share their lanes, so the picture draws only that of the selected message.
+  const isOutbound = opensOrCloses(hop) || outbound.includes(hop);
+  const drawn = numbered.filter((one) => outbound.includes(one.hop) === isOutbound);
+  usePathInPicture(drawn);
   const asked = new Set<string>(path.stops.map(({ part }) => kindOf(part)));
   return (
     <>
       <section
         className={css.waterfall}
+        data-packets
         style={{ '--end': 1 } as CSSProperties}
         aria-label={t('inspector.road')}
       >
         <Axis title={t('inspector.road')} end={1} totalInUs={totalInUs} />
-        {legs.map((leg, i) => (
-          <LegRow
-            key={leg[0].id}
-            leg={leg}
-            sinceUs={Math.min(leg[0].atUs, ends[i - 1] ?? startUs)}
-            shareOf={(us) => (us - startUs) / totalInUs}
-            isCurrent={leg.includes(hop)}
-            passage={passageOf(leg)}
-          />
-        ))}
+        {legs.map((leg, i) => {
+          const passage = passageOf.get(leg[0]);
+          return (
+            <Fragment key={leg[0].id}>
+              {passage && <DnatRow passage={passage} />}
+              <LegRow
+                leg={leg}
+                sinceUs={Math.min(leg[0].atUs, ends[i - 1] ?? startUs)}
+                shareOf={(us) => (us - startUs) / totalInUs}
+                isCurrent={leg.includes(hop)}
+                number={numbered.find((one) => one.hop === leg[0])?.number}
+                isDrawn={drawn.some((one) => one.hop === leg[0])}
+              />
+            </Fragment>
+          );
+        })}
       </section>
       <OpenRows
         rows={[

@@ -7,7 +7,7 @@ import type { Item, Wire } from '../../../diagram/frame.ts';
 import { inflate, overlaps, point, type Rect, rectAround, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { routeThrough } from '../../../diagram/route.ts';
-import { simplified } from '../../../diagram/wiring.ts';
+import { type Path, simplified } from '../../../diagram/wiring.ts';
 import { hopGroupLabel } from '../../../narration/hop-labels.ts';
 import { pathOf } from './messages.ts';
 import { CONTROLLERS } from '../../../cluster-model/components/topology.ts';
@@ -25,8 +25,9 @@ export interface MessageTrail {
 
 export function drawMessageTrails(
   { frame, routes }: ClusterFrame,
-  trails: readonly Pick<StepTrail, 'hop' | 'number'>[],
+  trails: readonly (Pick<StepTrail, 'hop' | 'number'> & { readonly path?: Path })[],
   colour: string,
+  taken: readonly Rect[] = [],
 ): readonly MessageTrail[] {
   const obstacles = [...frame.items, ...frame.labels]
     .filter(
@@ -36,14 +37,15 @@ export function drawMessageTrails(
         target?.kind === 'pod' ||
         target?.kind === 'record',
     )
-    .map((item) => inflate(item.rect, 1));
-  return trails.map(({ hop, number }) => {
+    .map((item) => inflate(item.rect, 1))
+    .concat(taken);
+  return trails.map(({ hop, number, path = pathOf(routes, hop) }) => {
     // Inside kube-apiserver, a response's trail would cross out the gates.
     const back =
       hop.role === 'answer' && hop.wire === 'http'
         ? routes.linkOf(routes.topology.cardOf(hop.to) ?? '')
         : undefined;
-    const points = back ? simplified(back.wire.toReversed()) : pathOf(routes, hop);
+    const points = back ? simplified(back.wire.toReversed()) : path;
     const route = routeThrough(points);
     obstacles.push(rectAround(route.at(1 - 5 / route.length), 13, 13));
     const count = Math.ceil(route.length / STEP);
