@@ -26,7 +26,7 @@ export const RULE_LESSONS = {
 const startLesson = async (page: Session, id: string): Promise<boolean> =>
   (await import('../../../lesson-state/lesson-lifecycle.ts')).startLesson(page, id);
 
-export function RuleCard({ evidence: { rule, majority } }: { readonly evidence: Inferred }) {
+export function RuleCard({ rule, majority }: Pick<Inferred, 'rule' | 'majority'>) {
   const t = useText();
   const { page } = useSession();
   const lesson = majority ? 'etcd-loses-members' : RULE_LESSONS[rule];

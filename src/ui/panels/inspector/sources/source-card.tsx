@@ -2,6 +2,7 @@
 import { Cpu, Crown, File, FileX, Layers, Zap } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { KubeObject } from '../../../../kube/json/value.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
 import { type Evidence, observed, type StoredObject } from '../../../../protocol/evidence.ts';
 import type { PhaseEvent, TraceEvent } from '../../../../protocol/trace.ts';
 import { kindIn, summaryOf } from '../../../canvas/evidence/summary.ts';
@@ -90,10 +91,16 @@ function sourceOf(
     case 'object': {
       const object = citedObjectOf(trace, evidence);
       const status = evidence.isDeleted ? t('evidence.deleted') : object && objectStatus(object)?.word;
+      const pod = object?.kind === 'Pod' ? (object as Pod) : undefined;
       return {
         icon: <File />,
         title: `${kindIn(trace, evidence.key)} ${nameInKey(evidence.key)}`,
-        note: [t('evidence.source.stored', { version: evidence.resourceVersion }), status]
+        note: [
+          t('evidence.source.stored', { version: evidence.resourceVersion }),
+          status,
+          pod?.spec.nodeName,
+          pod?.status?.podIP,
+        ]
           .filter(Boolean)
           .join(' · '),
       };

@@ -11,6 +11,7 @@ import { usePartNames } from '../../../session/use-part-names.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { Page } from '../page-parts.tsx';
 import { kindOfKey } from '../subject.ts';
+import { CountDetails } from './count-details.tsx';
 import { Head } from './head.tsx';
 import { RuleCard, TestIt } from './inference.tsx';
 import { citedObjectOf, faultKindOf, sourcesOf } from './source-card.tsx';
@@ -45,7 +46,7 @@ function InferredPage({ cited, evidence }: { readonly cited: Citation; readonly 
         sources={inferenceSourcesOf(trace, evidence, t)}
         atUs={cited.atUs}
       >
-        <RuleCard evidence={evidence} />
+        <RuleCard {...evidence} />
       </SourceList>
       {test !== undefined && <TestIt line={test} />}
     </Page>
@@ -109,7 +110,11 @@ function SeveralPage({ cited, evidence }: { readonly cited: Citation; readonly e
   return (
     <Page>
       <Head cited={cited} badge={t(`evidence.${kind}.badge`)} {...words} />
-      <SourceList title={t(`evidence.${kind}.list`)} sources={sources} atUs={cited.atUs} />
+      {kind === 'count' ? (
+        <CountDetails sources={sources} atUs={cited.atUs} />
+      ) : (
+        <SourceList title={t('evidence.all.list')} sources={sources} atUs={cited.atUs} />
+      )}
     </Page>
   );
 }

@@ -20,39 +20,27 @@ import { usePanel } from '../panel-context.ts';
 import { PropertyList } from '../section.tsx';
 import { briefClock } from '../brief-clock.ts';
 import { Head } from './head.tsx';
+import { cellsOf, LogCell, LogLegend } from './log-cells.tsx';
 import own from './state.module.css';
 
-const CELLS_SHOWN = 6;
+const SCORED_NODES_SHOWN = 3;
 const NODES_SHOWN = 12;
 
-function LogFact({
-  detail: { log, committed, applied, firstIndex, lastIndex },
-}: {
-  readonly detail: EtcdDetail;
-}) {
+function LogFact({ detail }: { readonly detail: EtcdDetail }) {
   const t = useText();
-  const cells = log.slice(-CELLS_SHOWN).map(({ index, onDisk }) => ({
-    index,
-    state:
-      index <= committed ? ('committed' as const) : onDisk ? ('written' as const) : ('unwritten' as const),
-  }));
+  const { applied, firstIndex, lastIndex } = detail;
+  const cells = cellsOf(detail);
   return (
     <Fact name={t('evidence.state.log')}>
       <ol className={own.cells}>
-        {(cells[0]?.index ?? 0) > firstIndex && <li aria-hidden>…</li>}
-        {cells.map(({ index, state }) => (
-          <li key={index} data-state={state} title={t(`evidence.state.${state}`)}>
-            {index}
+        {cells.map((cell) => (
+          <li key={cell.index}>
+            <LogCell {...cell} />
+            <span>{cell.about}</span>
           </li>
         ))}
       </ol>
-      <small className={own.legend}>
-        {[...new Set(cells.map(({ state }) => state))].map((state) => (
-          <span key={state}>
-            <i data-state={state} /> {t(`evidence.state.${state}`)}
-          </span>
-        ))}
-      </small>
+      <LogLegend cells={cells} />
       <small>{t('evidence.state.log.about', { firstIndex, lastIndex, applied })}</small>
     </Fact>
   );
@@ -61,7 +49,7 @@ function LogFact({
 function EtcdFacts({ detail }: { readonly detail: EtcdDetail }) {
   const t = useText();
   const { nameOf } = usePartNames();
-  const { role, term, leader, keys, revision, watchers } = detail;
+  const { role, term, leader, keys, revision, watchers, progress } = detail;
   return (
     <>
       <Fact name={t('evidence.state.role')}>
@@ -72,6 +60,14 @@ function EtcdFacts({ detail }: { readonly detail: EtcdDetail }) {
         )}
       </Fact>
       <LogFact detail={detail} />
+      {role === 'Leader' && progress.length > 1 && (
+        <Fact name={t('evidence.state.replicas')}>
+          {progress
+            .filter(({ member }) => member !== leader)
+            .map(({ member, match }) => t('evidence.state.match', { member: nameOf(member), index: match }))
+            .join(' · ')}
+        </Fact>
+      )}
       <Fact name={t('evidence.state.store')}>
         {t('evidence.state.keys', { n: keys, revision })}
         <small>{t('evidence.part.watches', { n: watchers })}</small>
@@ -80,13 +76,53 @@ function EtcdFacts({ detail }: { readonly detail: EtcdDetail }) {
   );
 }
 
+const rankedIn = (decision: Decision) =>
+  nodesInOrder(decision).toSorted(
+    (a, b) => Number(b.name === decision.chosen) - Number(a.name === decision.chosen) || b.total - a.total,
+  );
+
+/** What the best nodes' totals are made of. The plugins that tell them apart are marked. */
+function PluginScores({ decision }: { readonly decision: Decision }) {
+  const t = useText();
+  const nodes = rankedIn(decision)
+    .filter(({ scores }) => scores.length > 0)
+    .slice(0, SCORED_NODES_SHOWN);
+  const [best] = nodes;
+  if (best === undefined) return null;
+  return (
+    <table className={own.plugins}>
+      <thead>
+        <tr>
+          <th scope="col">{t('evidence.state.plugins')}</th>
+          {nodes.map(({ name }) => (
+            <th key={name} scope="col">
+              {name}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {best.scores.map(({ plugin, weight }, i) => {
+          const points = nodes.map(({ scores }) => (scores[i]?.normalized ?? 0) * weight);
+          return (
+            <tr key={plugin} data-differs={new Set(points).size > 1}>
+              <th scope="row">{plugin}</th>
+              {nodes.map(({ name }, at) => (
+                <td key={name}>{points[at]}</td>
+              ))}
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}
+
 function DecisionFact({ decision }: { readonly decision: Decision }) {
   const t = useText();
   const { pod, chosen, message } = decision;
   const best = Math.max(1, ...decision.nodes.map(({ total }) => total));
-  const ranked = nodesInOrder(decision).toSorted(
-    (a, b) => Number(b.name === chosen) - Number(a.name === chosen) || b.total - a.total,
-  );
+  const ranked = rankedIn(decision);
   return (
     <Fact name={t('evidence.state.decision')}>
       <code>{nameInKey(pod)}</code> → {chosen === '' ? message : <b>{chosen}</b>}
@@ -129,7 +165,8 @@ function StateFacts({ state: { status, waitingFor, detail, rows } }: { readonly 
         {detail.kind === 'etcd' && <EtcdFacts detail={detail} />}
         {decision && <DecisionFact decision={decision} />}
       </Facts>
-      <div className={own.rows}>
+      {decision && <PluginScores decision={decision} />}
+      <div className={own.rows} data-counters={detail.kind === 'kube-scheduler'}>
         <PropertyList rows={others} />
       </div>
     </>
