@@ -143,7 +143,7 @@ describe('an object', () => {
       'spec.containers[nginx].name',
       'spec.nodeName',
     ]);
-    const lines = foldedYaml(pod, before, drawn);
+    const lines = foldedYaml(pod, before, drawn, 14);
     expect(lines.map(({ path }) => path)).toEqual(
       expect.arrayContaining([...drawn, 'status.phase', 'status.conditions[PodScheduled].type']),
     );

@@ -23,7 +23,7 @@ import {
 } from '../versions/writes.ts';
 
 const VERSIONS_SHOWN = 3;
-const FEWER_LINES_MAX = 10;
+const FEWER_LINES_MAX = { tight: 11, live: 10 } as const;
 
 /** Finds the drawn fields, and has the picture mark them. */
 function useDrawnFields({ object }: Version): DrawnFields {
@@ -67,7 +67,9 @@ export function FoldedView({ versions, version }: FoldedViewProps) {
   const before = versions.at(-2);
   // Outside a step, the object's status takes a line above, and the rows below matter more.
   const isOfStep = usePanel().selection.cited?.isOfStep === true;
-  const linesMax = isOfStep ? undefined : FEWER_LINES_MAX;
+  const isTight = useIsTight();
+  const stepLinesMax = isTight ? FEWER_LINES_MAX.tight : undefined;
+  const linesMax = isOfStep ? stepLinesMax : FEWER_LINES_MAX.live;
   const lines = useMemo(
     () => foldedYaml(version.object, before?.object, paths.split('\n').filter(Boolean), linesMax),
     [version, before, paths, linesMax],
@@ -84,9 +86,13 @@ export function FoldedView({ versions, version }: FoldedViewProps) {
       <div className={own.yaml} role="group" aria-label={t('evidence.yaml.folded')}>
         {lines.map((line, i) => {
           const write = writes[i];
+          // The same writer on every line would hide where it changes.
+          const isRepeated =
+            !drawn.has(line.path) &&
+            [writes[i - 1], drawn.has(lines[i + 1]?.path ?? '') && writes[i + 1]].includes(write);
           const Line = drawn.has(line.path) ? 'mark' : 'div';
           return (
-            <Line key={line.path} className={own.line} data-written={write !== undefined}>
+            <Line key={line.path} className={own.line} data-section={line.isSection}>
               <code>
                 <span>{line.lead} </span>
                 <bdi>{line.value}</bdi>
@@ -100,7 +106,7 @@ export function FoldedView({ versions, version }: FoldedViewProps) {
                   </button>
                 )}
               </code>
-              {write && <Writer {...{ write, version }} />}
+              {write && !isRepeated && <Writer {...{ write, version }} />}
             </Line>
           );
         })}

@@ -18,9 +18,11 @@ export interface YamlLine {
   readonly value?: string;
   /** How many fields of a top-level section are left out. */
   readonly more?: number;
+  /** It begins a top-level section. */
+  readonly isSection?: true;
 }
 
-const LINES_MAX = 14;
+const LINES_MAX = 13;
 const CANDIDATES_MAX = 24;
 const CHANGED_MAX = 2;
 
@@ -61,7 +63,9 @@ function linesOf(object: KubeObject, shown: readonly string[]): readonly YamlLin
     const alone = { path: '', key: '', value: { [section.key]: section.value } };
     const lines = linesUnder(object, alone, shown, '');
     const count = leavesUnder(section).length - lines.filter((line) => 'value' in line).length;
-    return lines.map((line, i) => (i === 0 && count > 0 ? { ...line, more: count } : line));
+    return lines.map((line, i) =>
+      i === 0 ? { ...line, isSection: true, ...(count > 0 && { more: count }) } : line,
+    );
   });
 }
 
