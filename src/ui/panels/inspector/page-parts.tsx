@@ -8,7 +8,6 @@ import { useSession } from '../../session/hooks.ts';
 import type { InspectorTab, ShapeLabel } from '../../session/state.ts';
 import { useOpenEvidence, usePanel } from './panel-context.ts';
 import css from './panel.module.css';
-import { useIsPresenting } from './use-is-tight.ts';
 
 export const PANEL_ID = 'evidence-panel';
 
@@ -48,14 +47,6 @@ export function Page({ buttons, sections, children }: PageProps) {
     const isInChain = tab === 'diagnosis' && session.state.followedChain?.subject === selection.id;
     if (!isInChain) body.current?.scrollTo({ top: 0 });
   }, [session, selection.id, tab]);
-  // A projector's large text needs the buttons' height, so they scroll with it.
-  const isPresenting = useIsPresenting();
-  const foot = (
-    <div className={css.foot}>
-      <BackButton />
-      {buttons}
-    </div>
-  );
   return (
     <>
       <div
@@ -68,9 +59,11 @@ export function Page({ buttons, sections, children }: PageProps) {
       >
         <div className={css.stack}>{children}</div>
         {sections}
-        {isPresenting && foot}
       </div>
-      {!isPresenting && foot}
+      <div className={css.foot}>
+        <BackButton />
+        {buttons}
+      </div>
     </>
   );
 }

@@ -21,6 +21,25 @@ import { describeWhy, whyOf } from './why.ts';
 
 const CHANGES_SHOWN = 2;
 
+/** A browser would break a command's line between the two hyphens of a flag. */
+function WithWholeFlags({ text }: { readonly text: string }) {
+  const pieces = text.split(/( --?\w)/);
+  return (
+    <span>
+      {pieces.map((piece, i) =>
+        i % 2 === 0
+          ? piece
+          : [
+              ' ',
+              <span key={i} className={css.unbroken}>
+                {piece.trimStart()}
+              </span>,
+            ],
+      )}
+    </span>
+  );
+}
+
 export function WhyFact({ event }: { readonly event: TraceEvent }) {
   const t = useText();
   const { trace } = useSession();
@@ -37,7 +56,7 @@ export function WhyFact({ event }: { readonly event: TraceEvent }) {
         t('evidence.why.gone')
       ) : (
         <EvidenceLink to={observed(cause)}>
-          {say(describeWhy(trace, event, cause, { ...names, has: t.has }))}
+          <WithWholeFlags text={say(describeWhy(trace, event, cause, { ...names, has: t.has }))} />
         </EvidenceLink>
       )}
       {reason && <Comparison reason={reason} />}
@@ -69,6 +88,7 @@ function ChangeLine({
 /** The fields that a write changed. A click opens the version. */
 export function ChangedFact({ write }: { readonly write: ObjectEvent }) {
   const t = useText();
+  const isTight = useIsTight();
   const open = useOpenEvidence();
   const { before, after } = useReading(write, versionsAround);
   const object = after ?? before;
@@ -95,7 +115,7 @@ export function ChangedFact({ write }: { readonly write: ObjectEvent }) {
         {changes.slice(0, CHANGES_SHOWN).map((change) => (
           <ChangeLine key={`${change.sign} ${change.path} ${change.value}`} change={change} />
         ))}
-        <ChangeLine change={version} isQuiet />
+        {(!isTight || changes.length < 2) && <ChangeLine change={version} isQuiet />}
         {more > 0 && <small>{t('evidence.fields.more', { n: more })}</small>}
       </button>
     </Fact>

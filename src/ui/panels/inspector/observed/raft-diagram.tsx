@@ -13,8 +13,8 @@ import css from './time.module.css';
 import { useMembersInPicture } from './use-members-in-picture.ts';
 
 /** In em. */
-const TOP = 2.7;
-const BOTTOM = 2.7;
+const TOP = 2.9;
+const BOTTOM = 3;
 const HALF_BAR = 0.8;
 const TRACK = { tight: 22, wide: 27.5 } as const;
 const MONO_LETTER = 0.6;
@@ -153,7 +153,7 @@ export function RaftDiagram({ replication, originUs }: RaftDiagramProps) {
   const trackInEm = TRACK[useIsTight() ? 'tight' : 'wide'];
   const { leader, startUs, committedAtUs, index } = replication;
   const lanes = lanesOf(replication);
-  const gap = lanes.length > 3 ? 3.6 : 4.3;
+  const gap = lanes.length > 3 ? 3.6 : 4.9;
   const middle = lanes.findIndex(({ member }) => member === leader);
   const yOf = (lane: number) => TOP + lane * gap;
   const endUs = Math.max(...lanes.map(({ fsync, ack }) => ack?.dueAtUs ?? fsync?.untilUs ?? startUs));

@@ -107,7 +107,9 @@ export function Waterfall({ course, facts, open, onOpen }: WaterfallProps) {
   const shareOf = (us: number) => (us - request.atUs) / Math.max(1, lastUs - request.atUs);
   const end = shareOf(answer?.dueAtUs ?? lastUs);
   // The Raft diagram needs the height of the rows above it.
-  const shown = open === 'wal' ? stages.slice(stages.findIndex(({ id }) => id === 'proposal')) : stages;
+  const rows = open === 'wal' ? stages.slice(stages.findIndex(({ id }) => id === open)) : stages;
+  // A refusal's message needs the height of the rows after the WAL.
+  const shown = rows.filter(({ id, state }) => state !== 'unreached' || (id !== 'apply' && id !== 'watch'));
   return (
     <section
       className={css.waterfall}
