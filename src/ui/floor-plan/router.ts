@@ -30,7 +30,7 @@ const COSTS = {
  */
 const LOOKS = {
   solid: { straight: 16, offCentre: 0.12, deep: 14, bypassHeight: 56 },
-  hollow: { straight: 36, offCentre: 1.5, deep: 44, bypassHeight: 28 },
+  hollow: { straight: 56, offCentre: 1.5, deep: 44, bypassHeight: 28 },
 } as const;
 /** A rounded corner needs a straight piece too. */
 const CORNER = 11;
