@@ -6,15 +6,20 @@ export type TextParams = Readonly<Record<string, string | number>>;
  * category; `#` is the number), `{at, duration}` writes microseconds as people read them, and `{kind, many}` the English plural
  * of a kind. Unknown places stay visible as `{name}`.
  */
-export function fillTemplate(template: string, params: TextParams, locale: string): string {
+export const fillTemplate = (template: string, params: TextParams, locale: string): string =>
+  fill(template, params, locale, '#');
+
+/** `count` is the number of the innermost plural around the template. */
+function fill(template: string, params: TextParams, locale: string, count: string): string {
+  const literal = (from: number, to?: number) => template.slice(from, to).replaceAll('#', count);
   let out = '';
   let at = 0;
   while (at < template.length) {
     const open = template.indexOf('{', at);
-    if (open < 0) return out + template.slice(at);
+    if (open < 0) return out + literal(at);
     const close = closingBrace(template, open);
-    if (close < 0) return out + template.slice(at);
-    out += template.slice(at, open) + fillPlaceholder(template.slice(open + 1, close), params, locale);
+    if (close < 0) return out + literal(at);
+    out += literal(at, open) + fillPlaceholder(template.slice(open + 1, close), params, locale);
     at = close + 1;
   }
   return out;
@@ -46,7 +51,7 @@ function fillPlaceholder(place: string, params: TextParams, locale: string): str
   const cases = pluralCases(rest.slice(rest.indexOf(',') + 1));
   const n = Number(value);
   const chosen = cases.get(`=${n}`) ?? cases.get(pluralCategory(n, locale)) ?? cases.get('other') ?? '';
-  return fillTemplate(chosen.replaceAll('#', String(n)), params, locale);
+  return fill(chosen, params, locale, String(n));
 }
 
 /** `Pods`, `Ingresses`, `NetworkPolicies`, and `Endpoints` as it is. */

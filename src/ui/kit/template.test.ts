@@ -55,3 +55,8 @@ test.each([
 test('the clock has six digits in two groups', () => {
   expect(formatClock(12_005_114)).toBe('12.005 114');
 });
+
+test('# is the number of the innermost plural', () => {
+  const template = '{a, plural, other {# of {b, plural, other {# Pods}}}}';
+  expect(fillTemplate(template, { a: 2, b: 5 }, 'en')).toBe('2 of 5 Pods');
+});
