@@ -51,7 +51,8 @@ export type ProgramResult =
   | { readonly kind: 'no-dependencies' }
   /** `server` is absent unless kube-apiserver has answered. */
   | { readonly kind: 'version'; readonly client: string; readonly server?: string }
-  | { readonly kind: 'mismatch'; readonly field: CheckedField }
+  /** `key` is set if the client has checked another object than the one that was named, such as a workload's Pod. */
+  | { readonly kind: 'mismatch'; readonly field: CheckedField; readonly key?: string }
   /** A label or an annotation that may not be overwritten. */
   | { readonly kind: 'taken-key'; readonly name: string }
   /** `name` is the flag or the command that the model lacks, and `notice` the first line that says so. */

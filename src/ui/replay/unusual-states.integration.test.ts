@@ -66,6 +66,27 @@ test('a table in a report keeps each value under its heading', () => {
   expect(columnOf(/^Container\s+memory/, '512Mi')).toBe(columnOf(/^Type\s/, 'Max') ?? 'a heading');
 });
 
+test('setting the namespace "default" changes the kubeconfig', () => {
+  expect(wordsOf('kubectl config set-context --current --namespace=default')).not.toContain(
+    'stay as they were',
+  );
+});
+
+test('a missing container is missed in the Pod that kubectl has picked', () => {
+  perform(harness, 'kubectl create deployment web --image=nginx:1.27 --replicas=2');
+  expect(wordsOf('kubectl exec deploy/web -c toolbox -- date')).toMatch(/does not fit Pod web-/);
+});
+
+test('two Services of the same Pods count each Pod once', () => {
+  const words = wordsOf('for name in a b; do kubectl expose deployment web --name=$name --port=80; done');
+  expect(words).toContain('|2 Pods|');
+  expect(words).not.toContain('|4 Pods|');
+});
+
+test('a deletion counts the dependents', () => {
+  expect(wordsOf('kubectl delete deployment web')).toContain('the cluster removes 3 dependents');
+});
+
 test('a Pod that is not Ready has no status "False"', () => {
   perform(harness, 'kubectl apply -f unready.yaml', FILES);
   const words = wordsOf('kubectl logs unready');

@@ -41,6 +41,9 @@ function rowsOf(
   t: Translate,
 ): readonly Row[] {
   const shown = (value: string, i: number) => value || (i === 3 ? 'default' : t('replay.sent.missing'));
+  // A namespace that was not set meant "default" too, but setting it changes the file.
+  const formerly = (old: string, value: string, i: number) =>
+    shown(old, i) === shown(value, i) && old === '' ? t('replay.sent.missing') : shown(old, i);
   const kept = after[section].map((entry): Row => {
     const old = entryOf(before[section], entry[0]);
     const look = old ? (entry[0] === active ? 'active' : 'plain') : 'added';
@@ -48,7 +51,7 @@ function rowsOf(
     const cells = entry.map(
       (value, i): Cell => ({
         text: shown(value, i),
-        was: old && shown(old[i] ?? '', i) !== shown(value, i) ? shown(old[i] ?? '', i) : undefined,
+        was: old && (old[i] ?? '') !== value ? formerly(old[i] ?? '', value, i) : undefined,
         colour: value === '' ? QUIET : i > 0 && i === dangling ? inkOf(TONES.warning) : undefined,
       }),
     );

@@ -1,5 +1,6 @@
 /** The terminal or a node does the work, beside a control plane that stays folded. */
 import { type Evidence, inferred } from '../../../protocol/evidence.ts';
+import { resultOf } from '../../../protocol/program-call.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { bottomOf, centreOf, lerpPoint, point, rightOf } from '../../diagram/geometry.ts';
@@ -323,7 +324,8 @@ function readBoxes(
   if (reads.length === 0) return {};
   const serverOf = (...content: readonly Box[]) =>
     apiserverPanel(scale, { width: scale.subject * 13 }, ...content);
-  const record = reads.flatMap(({ request }) => storedRecordOf(request.subject, cluster) ?? [])[0];
+  const keys = [resultOf(run, 'mismatch')?.key ?? [], reads.map(({ request }) => request.subject)].flat();
+  const record = keys.flatMap((key) => storedRecordOf(key, cluster) ?? [])[0];
   if (record === undefined || isNarrow)
     return { apiserver: serverOf(row({ gap: scale.gap }, passedGates(2, scale), SPACER, pill)) };
   const flag = run.flags['dry-run'] === 'client' ? '--dry-run=client' : undefined;

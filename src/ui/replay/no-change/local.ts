@@ -167,7 +167,7 @@ function captionOf(local: Local): Pick<View, 'what' | 'why'> {
 
 /** The stored field that the client has checked. */
 function mismatchOf({ reads: [read], run, cluster, t }: Local, command: Command): Variables | undefined {
-  const key = read?.request.subject ?? '';
+  const key = resultOf(run, 'mismatch')?.key ?? read?.request.subject ?? '';
   const [object, field] = [cluster.get(key), checkedFieldOf(run, key, cluster, t)];
   if (!object || !field) return undefined;
   return {

@@ -188,7 +188,9 @@ function severalOf(calls: readonly Call[], t: Translate): Pick<StagesStep, 'cont
 function variablesOf(call: Call, wanted: string, field: string, t: Translate): Variables {
   const kind = missingKindOf(call);
   return {
-    ...factsOf({ name: objectNameOf(call), field, code: call.code }, citeResponses([call])),
+    ...factsOf({ name: objectNameOf(call), code: call.code }, citeResponses([call])),
+    // The phase that has caused the response holds the refusal's fields.
+    ...factsOf({ field }, observed(call.response ?? call.request, call.response?.cause)),
     user: requestFact(shortUser(call.facts?.user ?? ''), call),
     wanted: requestFact(wanted, call),
     kind: kind === '' ? phrasing(t('replay.rejected.record')) : requestFact(kind, call),

@@ -113,6 +113,8 @@ function diagnosed(outcome: Conclusion): Conclusion | undefined {
   const key = (verdict.trouble ? [verdict.trouble.key] : verdict.concerns).find(chainOf);
   const cause = key === undefined ? undefined : chainOf(key)?.rootCause;
   if (key === undefined || cause === undefined) return outcome;
+  // Nor would another fault of a Service explain its missing external IP.
+  if (verdict.trouble?.name === 'external' && cause.field !== 'spec.type') return outcome;
   const isQuoted = cause.isUnknown && verdict.kind !== 'succeeded' && verdict.message !== '';
   const message = isQuoted ? verdict.message : t.say(cause.text).replaceAll('`', '');
   const kind = verdict.kind === 'failed' ? 'failed' : 'waiting';

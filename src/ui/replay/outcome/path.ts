@@ -342,9 +342,9 @@ function rulesOf(
 ): Omit<Rules, 'evidence'> {
   const [{ t }, { object, after }] = [result, services[0] as Write];
   const { clusterIP = '', ports: [port] = [] } = specOf(object);
-  const n = after
-    ? services.reduce((sum, one) => sum + endpointCountOf(one.object, result.cluster), 0)
-    : new Set(slices.flatMap((slice) => readyAddressesOf(slice.object))).size;
+  const listing = after ? services.flatMap((one) => result.cluster.dependentsOf(one.object)) : slices;
+  // Several Services may select the same Pods.
+  const n = new Set(listing.flatMap((slice) => readyAddressesOf(slice.object))).size;
   const addresses = [
     port ? `${clusterIP}:${port.port}` : clusterIP,
     ...(port?.nodePort ? [t('replay.outcome.nodePort', { port: String(port.nodePort) })] : []),

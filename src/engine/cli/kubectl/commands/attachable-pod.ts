@@ -66,7 +66,7 @@ export function* attachableContainer(
   if (named !== '' && !all.includes(named))
     return {
       error: raise(
-        { kind: 'mismatch', field: 'containers' },
+        { kind: 'mismatch', field: 'containers', key: `pods/${metadata.namespace}/${metadata.name}` },
         `error: container ${named} is not valid for pod ${metadata.name} out of: ${shown}`,
       ),
     };

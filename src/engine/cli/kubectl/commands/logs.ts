@@ -59,7 +59,11 @@ function* containersFor(line: CommandLine, pod: Pod): Step<readonly string[] | s
     return all.includes(named)
       ? [named]
       : raise(
-          { kind: 'mismatch', field: 'containers' },
+          {
+            kind: 'mismatch',
+            field: 'containers',
+            key: `pods/${pod.metadata.namespace}/${pod.metadata.name}`,
+          },
           `error: container ${named} is not valid for pod ${pod.metadata.name} out of: ${shown}`,
         );
   const chosen = pod.metadata.annotations?.[DEFAULT_CONTAINER];
