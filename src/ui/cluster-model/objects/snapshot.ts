@@ -1,5 +1,6 @@
 /** The cluster in one step of a story. Its subjects have the versions that the story has reached. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { lazy } from '../../../base/lazy.ts';
 import { controllerOf } from '../../../kube/api/owner-references.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { appOf, isWorkload } from '../../../kube/relations/app.ts';
@@ -36,8 +37,8 @@ export class Snapshot {
   /** What the story has deleted so far. */
   readonly #gone = new Map<string, KubeObject>();
   readonly #reached: ReadonlySet<Write>;
-  readonly #byUid: ReadonlyMap<string | undefined, KeyedObject>;
-  readonly #byOwner: ReadonlyMap<string | undefined, readonly KeyedObject[]>;
+  readonly #byUid: () => ReadonlyMap<string | undefined, KeyedObject>;
+  readonly #byOwner: () => ReadonlyMap<string | undefined, readonly KeyedObject[]>;
 
   constructor(
     trace: TraceWindow,
@@ -67,8 +68,8 @@ export class Snapshot {
     this.written = [...byKey.keys()];
     this.own = this.written.filter((key) => byKey.get(key)?.some(({ isOwn }) => isOwn));
     this.index = new ObjectIndex(entries.filter(({ key }) => !this.#gone.has(key)));
-    this.#byUid = new Map(entries.map((entry) => [entry.object.metadata.uid, entry]));
-    this.#byOwner = groupBy(entries, ({ object }) => ownerUidOf(object));
+    this.#byUid = lazy(() => new Map(entries.map((entry) => [entry.object.metadata.uid, entry])));
+    this.#byOwner = lazy(() => groupBy(entries, ({ object }) => ownerUidOf(object)));
   }
 
   /** Also finds what the story has deleted. */
@@ -105,7 +106,7 @@ export class Snapshot {
   }
 
   ownerOf(object: KubeObject): KeyedObject | undefined {
-    return this.#byUid.get(ownerUidOf(object) ?? '');
+    return this.#byUid().get(ownerUidOf(object) ?? '');
   }
 
   /** From the nearest to the top. Users can write owner references that form a cycle. */
@@ -121,7 +122,7 @@ export class Snapshot {
   }
 
   dependentsOf({ metadata }: KubeObject): readonly KeyedObject[] {
-    return this.#byOwner.get(metadata.uid ?? '') ?? [];
+    return this.#byOwner().get(metadata.uid ?? '') ?? [];
   }
 
   /** Its own Pods, and those of its dependents. */

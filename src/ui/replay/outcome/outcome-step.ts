@@ -196,6 +196,8 @@ export function outcomeStep(
     return known ?? outcome;
   };
   const brief = memoizeRecent(1, outcomeOf);
+  // A diagnosis is slow, and can only turn a success into a wait. Otherwise the last step's picture asks for it.
+  const isDone = verdict.kind === 'succeeded' && shown().verdict.kind === 'succeeded';
   return {
     kind: 'replay',
     ...(run ? podRunCaptionOf(run) : captionOf(outcome)),
@@ -209,7 +211,7 @@ export function outcomeStep(
     title: { code: 'replay.outcome.chapter' },
     root: episode.action.id,
     motionInSeconds: Math.min(MOTION_MAX_IN_SECONDS, 2 + outcome.path.count * 0.3),
-    ending: verdict.refusal ? 'refused' : shown().verdict.kind === 'succeeded' ? 'done' : 'waits',
+    ending: verdict.refusal ? 'refused' : isDone ? 'done' : 'waits',
     concerns: [...new Set([...verdict.concerns, ...(previous.concerns ?? [])])],
     verdict: () => summaryOf(shown()),
     path: outcome.path,

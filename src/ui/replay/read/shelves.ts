@@ -305,15 +305,16 @@ export function shelvesOf(shelves: readonly Shelf[], room: ShelfRoom): Shelves {
     ...(hasKinds || asked.length + keys.size === 0 ? [] : [{ size: subject, lines: 2, isLarge: true }]),
     ...(asked.length === 0 ? [] : [3, 0].map((lines) => ({ size: subject, lines }))),
   ].map((form) => build(form, most));
-  const small = [4, 3, 2, 1, 0].map((lines) => build({ size: label, lines }, most)).filter(fits);
+  const whole = large.find((one) => fits(one) && countOf(one) === keys.size);
+  if (whole) return whole;
+  const small = [4, 3, 2, 1, 0]
+    .map((lines) => build({ size: label, lines }, most))
+    .filter(fits)
+    .toSorted((a, b) => countOf(b) - countOf(a));
+  if (small[0] && countOf(small[0]) > 0) return small[0];
   const fewer = Array.from({ length: most - 1 }, (_, i) => most - 1 - i).flatMap((count) =>
     [0, 1].map((lines) => build({ size: label, lines }, count)),
   );
-  const rest = [...small.toSorted((a, b) => countOf(b) - countOf(a)), ...fewer.filter(fits)];
-  return (
-    large.find((one) => fits(one) && countOf(one) === keys.size) ??
-    rest.find((one) => countOf(one) > 0) ??
-    rest[0] ??
-    build({ size: label, lines: 0 }, 1)
-  );
+  const rest = [...small, ...fewer.filter(fits)];
+  return rest.find((one) => countOf(one) > 0) ?? rest[0] ?? build({ size: label, lines: 0 }, 1);
 }
