@@ -1,16 +1,9 @@
 /** Captions and cards stay true for users and objects in unusual states. */
 import { expect, test } from 'vitest';
-import { textsOf } from '../diagram/testing/frame-problems.ts';
-import { translatorFor } from '../kit/i18n.ts';
 import { openStoryHarness } from '../narration/story/testing/story-harness.ts';
-import { drawingFrameOf } from '../pictures/cluster/layout/form-places.ts';
-import { replayFrameOf } from '../pictures/replay/layout.ts';
 import { perform } from '../scene/testing/cases.ts';
-import { AREAS } from '../scene/testing/story-problems.ts';
-import { isDrawnStep, isStageStep } from '../story/stage-step.ts';
-import { actionStory } from './action-story.ts';
+import { storyWordsOf } from './testing/story-words.ts';
 
-const t = translatorFor('en');
 const harness = openStoryHarness(42, 'standard');
 
 const FILES = {
@@ -25,16 +18,7 @@ const FILES = {
     template: {spec: {restartPolicy: Never, containers: [{name: hello, image: "busybox:1.36", command: [date]}]}}}}`,
 };
 
-/** The captions of a story and the words of its pictures, each between bars. */
-function wordsOf(line: string): string {
-  const words = actionStory(harness.trace, perform(harness, line, FILES), t).flatMap((step) => {
-    const frame = isDrawnStep(step)
-      ? drawingFrameOf(step.draw, AREAS.wide, true)
-      : isStageStep(step) && replayFrameOf(step.pose(), AREAS.wide);
-    return [t.say(step.what), ...(frame ? textsOf(frame) : [])];
-  });
-  return `|${words.join('|')}|`;
-}
+const wordsOf = (line: string): string => storyWordsOf(harness, line, FILES);
 
 test('a request that impersonates a component gets its response', () => {
   const words = wordsOf('kubectl auth can-i get pods --as=system:serviceaccount:kube-system:default');

@@ -164,7 +164,13 @@ function whatOf({ cause, stage }: Rejection, field: string): Named<'what'> {
   return stage === 'defaulting' ? 'rejected.decoding' : 'rejected.object';
 }
 
-function whyOf(cause: RefusalKind, chain: readonly ChainLink[], { isProduced }: Sent): Named<'why'> {
+/** A request for a Namespace has that name as its namespace too. */
+const missesClusterScoped = ({ call, cause }: Rejection): boolean =>
+  cause === 'missing' && (call.attributes.namespace === '' || missingKindOf(call) === 'Namespace');
+
+function whyOf(group: readonly Rejection[], chain: readonly ChainLink[], { isProduced }: Sent): Named<'why'> {
+  const [{ cause }] = group as [Rejection];
+  if (group.every(missesClusterScoped)) return 'rejected.missing.clusterScoped';
   if (chain[1]?.isMissing) return 'rejected.unbound';
   return isProduced && /required|invalid/.test(cause) ? 'rejected.produced' : `rejected.${cause}`;
 }
@@ -219,7 +225,7 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
     stored: storedOf(call, cause, sent, cluster, t),
   };
   const typed = { name: client.value, command: command.prompt.text };
-  const why = isTolerated ? 'rejected.tolerated' : whyOf(cause, chain, sent);
+  const why = isTolerated ? 'rejected.tolerated' : whyOf(group, chain, sent);
   const last = calls.at(-1) ?? call;
   return {
     atUs: (last.response ?? last.request).dueAtUs,

@@ -35,7 +35,8 @@ function verbOf(calls: readonly Call[]): string {
           : verb || request.verb,
     ),
   );
-  return `${[...verbs].slice(0, 2).join(', ')}${calls.length > 1 ? ` ×${calls.length}` : ''}`;
+  // After several verbs, a count would seem to belong to the last.
+  return `${[...verbs].slice(0, 2).join(', ')}${verbs.size === 1 && calls.length > 1 ? ` ×${calls.length}` : ''}`;
 }
 
 /** `calls` is not empty. */

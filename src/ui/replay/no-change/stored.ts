@@ -119,7 +119,9 @@ function demandOf(call: Call, cause: RefusalKind, cluster: Snapshot): Finding | 
 function keptOf({ request: { subject } }: Call, { lines }: Sent, cluster: Snapshot, t: Translate): Finding {
   const [stored, marked] = [cluster.get(subject), lines.find((line) => line.isMarked && line.isChanged)];
   const old = documentOf(stored, stored?.kind).find(({ path }) => path === marked?.path);
-  return marked ? [subject, t('replay.rejected.stays'), old?.text ?? t('replay.sent.missing')] : [subject];
+  if (marked === undefined) return [subject];
+  const name = marked.path.split('.').findLast((key) => /\D/.test(key)) ?? '';
+  return [subject, t('replay.rejected.stays'), old?.text ?? `${name}: ${t('replay.sent.missing')}`];
 }
 
 function findingOf(call: Call, cause: RefusalKind, cluster: Snapshot, t: Translate): Finding {

@@ -1,11 +1,14 @@
 /** The last step of a command that writes: its whole path on one picture, with a verdict. */
 import { memoizeRecent } from '../../../base/collections/memo.ts';
+import { claimKeysOf } from '../../../kube/pods/volumes.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
 import { type Caption, fact, type Fact } from '../../../protocol/cited-text.ts';
 import { observed } from '../../../protocol/evidence.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { isApiRequest, nearestCause, type Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { diagnosisAt } from '../../narration/diagnosis-at.ts';
+import { textAt } from '../../narration/fields.ts';
 import type { ReplayStep, StoryStep } from '../../narration/story-step.ts';
 import { SMALL } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
@@ -132,11 +135,28 @@ function clientOf({ writes, t }: Conclusion): Fact<string> {
   return fact(other === undefined ? name : t('replay.outcome.command'), evidence);
 }
 
+function awaitsConsumer({ verdict: { trouble }, cluster }: Conclusion): boolean {
+  const claim = cluster.get(trouble?.key ?? '');
+  if (trouble === undefined || claim?.kind !== 'PersistentVolumeClaim') return false;
+  const storageClass = cluster.get(
+    `storageclasses.storage.k8s.io/${textAt(claim, 'spec', 'storageClassName')}`,
+  );
+  const isUsed = cluster.index
+    .list<Pod>('pods', claim.metadata.namespace)
+    .some(({ object }) => claimKeysOf(object).some((key) => `persistentvolumeclaims/${key}` === trouble.key));
+  // A claim that names its volume is bound without a Pod.
+  const isDelayed =
+    storageClass?.['volumeBindingMode'] === 'WaitForFirstConsumer' && !textAt(claim, 'spec', 'volumeName');
+  return isDelayed && !isUsed;
+}
+
 function captionOf(outcome: Conclusion): Caption {
   const { verdict, path, writes, t } = outcome;
   const [what, why, variables] = verdict.caption;
   const chain = why === 'outcome.path' || why === 'outcome.alone' ? chainTextOf(path, outcome) : undefined;
   const client = clientOf(outcome);
+  if (what === 'outcome.pending' && awaitsConsumer(outcome))
+    return caption('outcome.unconsumed', 'outcome.unconsumed', variables);
   if (path.isRolling) {
     const pods = distinct(writes.filter(isPod)).map((pod) => finalEvidenceOf(pod, outcome));
     const result = fact(t('replay.outcome.result.rolling'), { kind: 'all', of: pods });

@@ -79,7 +79,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl set image deployment/web nginx=nginx:1.27',
     'ok',
-    /Pod ×3 over time deleted.*Hops 2–7 repeat.*5 start 7 stop/,
+    /Pod ×3 over time deleted.*Hops 3–7 repeat.*5 start 7 stop/,
     WEB,
     /^Ready 3$/,
   ],

@@ -644,7 +644,11 @@ function loopOf(stages: readonly Stage[]): number | undefined {
   const first = stages.find((stage) =>
     stage.hops.some((hop) => hops.includes(hop) && hop.writes.some(isLater)),
   );
-  return first?.hops[0]?.index ?? 0;
+  // A ReplicaSet is created once. The later rounds only scale it.
+  const isOnce = first?.hops.some(({ writes }) =>
+    writes.some(({ effect, object }) => effect === 'create' && object.kind === 'ReplicaSet'),
+  );
+  return (first && isOnce ? stages[stages.indexOf(first) + 1] : first)?.hops[0]?.index ?? 0;
 }
 
 export function pathOf(result: Result, verdict: Verdict): Path {

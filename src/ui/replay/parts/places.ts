@@ -14,6 +14,7 @@ import { bottomOf, centreOf, clamp, point, rect, type Rect, rightOf } from '../.
 import type { Translate } from '../../kit/i18n.ts';
 import { compareNames } from '../../narration/decision/checks.ts';
 import { failureMark, FLOOR, INK, QUIET, SMALL, surface, tint, word } from '../../shapes/basics.ts';
+import { countWord } from '../../shapes/count.ts';
 import type { IconName } from '../../shapes/icons.ts';
 import { foldedNodeBoxes, foldedNodeLine } from '../../shapes/nodes/folded-node.ts';
 import { smallPods } from '../../shapes/nodes/node.ts';
@@ -54,8 +55,8 @@ export interface Places {
   readonly etcd?: Box;
   /** At the end of the folded etcd's heading. */
   readonly etcdNote?: Child;
-  /** The colours of the records in the folded etcd. By default, those of the apps. */
-  readonly sheets?: readonly string[];
+  /** The records in the folded etcd. By default, one in the colour of each app. */
+  readonly sheets?: Sheets;
   /** In the folded nodes, the Pods of these objects stand out. */
   readonly subjects?: readonly KubeObject[];
   /** The nodes that open, by name. */
@@ -113,6 +114,17 @@ export const sheetsBox = (colours: readonly string[], height: number, isCopy = f
     ),
   );
 
+export interface Sheets {
+  readonly colours: readonly string[];
+  /** These are only counted. */
+  readonly rest: readonly Cited[];
+}
+
+export const countedSheetsBox = ({ colours, rest }: Sheets, height: number, size: number): Box =>
+  rest.length > 0
+    ? row({ gap: height / 5 }, sheetsBox(colours, height), countWord('+', rest, size, 'var(--t2)'))
+    : sheetsBox(colours, height);
+
 const userPodsOf = (cluster: Snapshot): readonly Pod[] =>
   cluster.index.list<Pod>('pods').flatMap(({ object }) => (isSystemObject(object) ? [] : object));
 
@@ -127,7 +139,7 @@ function foldedEtcd({ cluster, etcdNote, sheets }: Places, { isNarrow }: Sketch)
     'etcd',
     'etcd',
     options,
-    !isNarrow && sheetsBox(sheets ?? colours, 16),
+    !isNarrow && countedSheetsBox(sheets ?? { colours, rest: [] }, 16, SMALL.label),
     etcdNote && SPACER,
     etcdNote,
   );

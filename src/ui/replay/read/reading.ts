@@ -17,7 +17,7 @@ import type { Command, Exchange } from '../command/command.ts';
 import type { Run } from '../command/runs.ts';
 import { commonColourOf } from '../parts/answer.ts';
 import { isHeader, linesOf, type OutputLine } from '../parts/output.ts';
-import { clusterAt } from '../parts/places.ts';
+import { clusterAt, type Sheets } from '../parts/places.ts';
 import { formatOf, searchOf, terminalOf } from '../parts/processing.ts';
 import { answeredAtUs, citedClientOf } from '../parts/shot.ts';
 import type { Terminal } from '../parts/terminal.ts';
@@ -25,7 +25,7 @@ import { isDocument, keyedDocument, keyedRows, keyedSections, revisionIn, withou
 import { addressCountOf, isUnhealthy } from './records.ts';
 import { rankedReport } from './report.ts';
 import { selectionOf } from './selection.ts';
-import { callsOf, isCached, nameIn, type Source, type Sources, sourcesOf } from './sources.ts';
+import { callsOf, citeRecord, isCached, nameIn, type Source, type Sources, sourcesOf } from './sources.ts';
 
 /** Where kube-apiserver gets the answer. A watch uses the cache too, without checking its revision first. */
 type Origin = 'cached' | 'direct' | 'computed' | 'watched';
@@ -87,11 +87,15 @@ const NAMED_RESOURCES = [
 const SOURCE_COLOURS = [2, 8, 1, 3].map((n) => `var(--app-${n})`);
 
 /** The stored records of the resources that are read. Both clicks draw the same ones. */
-export const sheetsOf = ({ sources, cluster }: ReadRequest): readonly string[] =>
-  sources
-    .flatMap(({ returned, others, elsewhere }) => [...returned, ...others, ...elsewhere])
-    .slice(0, SHEETS_MAX)
-    .map(({ object }) => cluster.colourOf(object));
+export function sheetsOf({ sources, cluster }: ReadRequest): Sheets {
+  const all = sources.flatMap(({ returned, others, elsewhere }) => [...returned, ...others, ...elsewhere]);
+  // The count of the rest takes the room of two sheets.
+  const count = all.length > SHEETS_MAX ? SHEETS_MAX - 2 : SHEETS_MAX;
+  return {
+    colours: all.slice(0, count).map(({ object }) => cluster.colourOf(object)),
+    rest: all.slice(count).map(citeRecord),
+  };
+}
 
 export const nodeOf = (object: KubeObject): string =>
   (object.kind === 'Node' ? object.metadata.name : object.kind === 'Pod' && (object as Pod).spec.nodeName) ||

@@ -29,7 +29,7 @@ import type { Drawing, Sketch } from '../../shapes/sketch.ts';
 import { trailLabel, verbLabel } from '../../shapes/trail-label.ts';
 import { resourceKeyOf } from '../../cluster-model/messages/calls.ts';
 import { firstOf } from '../parts/first-of.ts';
-import { drawPlaces, foldedNodesWidthOf, INSET, sheetsBox } from '../parts/places.ts';
+import { countedSheetsBox, drawPlaces, foldedNodesWidthOf, INSET } from '../parts/places.ts';
 import type { Shot } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { clientPanel, commandBox } from '../parts/terminal.ts';
@@ -319,7 +319,7 @@ function etcdBox(read: ReadRequest, sketch: Sketch, width: number, height: numbe
   const { direct, cached } = splitOf(read);
   const resource = sources.length > 1 ? t('replay.read.stored') : kindsOf(sources[0]);
   const name = clipped(resource, scale.label, width - scale.subject * 5, 'var(--t2)');
-  const sheets = sheetsBox(sheetsOf(read), scale.subject * 1.3);
+  const sheets = countedSheetsBox(sheetsOf(read), scale.subject * 1.3, scale.label);
   if (cached.length === 0)
     return etcdPanel(
       scale,

@@ -1,6 +1,6 @@
 /** What a stored record means now: its links to other objects, and who reads it. */
 import { conditionsOfType, type SigningRequest } from '../../../kube/api/signing-request.ts';
-import { stringIn } from '../../../kube/relations/fields.ts';
+import { fieldsAt, stringIn } from '../../../kube/relations/fields.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 
 import {
@@ -134,11 +134,24 @@ function signingWordingOf({ write, right }: Focus): Wording {
   return isDenied ? ['stored.denied', 'outcome.denied'] : ['stored.signing', 'stored.signing'];
 }
 
+/** The other types of a limit are Pod and Container. */
+function limitsWhatOf({ scene }: Focus): Named<'what'> {
+  const types = scene.writes
+    .flatMap(({ after }) =>
+      after?.kind === 'LimitRange' ? fieldsAt({ path: '', value: after }, 'spec.limits[]') : [],
+    )
+    .map((limit) => stringIn(limit, 'type'));
+  const claims = types.filter((type) => type === 'PersistentVolumeClaim');
+  if (claims.length === 0) return 'stored.limits';
+  return claims.length === types.length ? 'stored.limits.claims' : 'stored.limits.both';
+}
+
 function wordingOf(topic: Topic | undefined, focus: Focus, hasMissing: boolean): Wording {
   const { write, left } = focus;
   if (!write.after) return wordingOfDeletion(topic, focus);
   if (topic === undefined) return ['stored.linked', 'stored.linked'];
   if (hasMissing) return ['stored.broken', topic === 'binding' ? 'stored.unchecked' : `stored.${topic}`];
+  if (topic === 'limits') return [limitsWhatOf(focus), 'stored.limits'];
   if (topic === 'signing') return signingWordingOf(focus);
   if (isPassive(topic))
     return [

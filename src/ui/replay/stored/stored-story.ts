@@ -79,10 +79,12 @@ function viewOf(scene: Scene, command: Command): View {
   const isUntouched = writes.every(
     ({ key, after }) => cluster.index.get(key)?.metadata.resourceVersion === after?.metadata.resourceVersion,
   );
+  const hasPolicies = cluster.index.list('networkpolicies.networking.k8s.io').length > 0;
   // These have a reader that may act at once, without a write.
   const isWatched = writes.some(
     (write) =>
       (write.object.kind === 'Namespace' && !write.before) ||
+      (hasPolicies && /^(?:Pod|Namespace)$/.test(write.object.kind) && labelChangesOf(write).length > 0) ||
       /^(?:ingress|policy|custom)$/.test(topicOf(write, scene) ?? ''),
   );
   const isAlike = (write: Write) => writes.length > 4 || labelChangesOf(write).length > 0;

@@ -323,12 +323,25 @@ function variablesOf(session: Session): Variables {
   };
 }
 
+/** After the stream has closed, `kubectl run` reads the Pod, and then reports a failure in its own words. */
+function withoutLaterErrors({ exchange, command, call }: Stream): Stream['exchange'] {
+  if (exchange.run.command !== 'kubectl run') return exchange;
+  const last = command.exchanges
+    .flatMap(({ run, allCalls }) => (run.id === exchange.run.id ? allCalls : []))
+    .findLast(({ request }) => request.id > call.request.id);
+  const output = exchange.output.filter(
+    ({ stream, id }) => stream !== 'stderr' || !last || id < last.request.id,
+  );
+  return { ...exchange, output };
+}
+
 export function execShots(stream: Stream): readonly Shot[] {
   const { exchange, command, call, outcome, colour, key, t } = stream;
   if (outcome === 'unreachable' || outcome === 'refused') return [...routeShots(stream), failureShot(stream)];
-  const session = sessionOf(stream);
+  const shown = outcome === 'reached' ? withoutLaterErrors(stream) : exchange;
+  const session = sessionOf({ ...stream, exchange: shown });
   const { use } = session;
-  const printed = withCopies(terminalOf(exchange, command, t, colour), session);
+  const printed = withCopies(terminalOf(shown, command, t, colour), session);
   const terminal = withPrompt(
     printed,
     command,

@@ -34,6 +34,7 @@ import { hopsAfter, podAt } from './relay.ts';
 import { drawStage, roomsOf } from './stage.ts';
 
 const DEAD_END = 'no-pod';
+export const HTTP_METHOD = /^(?:GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)$/;
 
 interface Connection {
   readonly cluster: Snapshot;
@@ -141,9 +142,7 @@ function sectionsOf(hops: readonly HopEvent[], received: readonly HopEvent[]): r
 function connectionOf(exchange: Exchange, command: Command): Connection {
   const [{ trace, prompt }, hops] = [command, journeyOf(exchange, command)];
   const cluster = clusterAt(trace, hops[0]?.atUs ?? prompt.atUs);
-  const received = hops.filter(
-    ({ to, verb }) => to.startsWith('process/') && /^(?:GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)$/.test(verb),
-  );
+  const received = hops.filter(({ to, verb }) => to.startsWith('process/') && HTTP_METHOD.test(verb));
   const [first, last] = [received[0], received.at(-1)];
   const key = cardOfPart(last?.to ?? '');
   const [pod, proxy] = [

@@ -19,9 +19,10 @@ import { foldedBox } from '../parts/places.ts';
 import { passedGates } from '../parts/trails.ts';
 import { terminalBox } from './output.ts';
 import { fittedName, nameSizeOf, SECONDARY, stationBox } from './pieces.ts';
+import { HTTP_METHOD } from './network.ts';
 import { kubeletOf } from './relay.ts';
 import { codeLines, DNS_ID, dnsBox, RULE_ID, ruleBox, TARGET_ID, targetBox } from './pod-network.ts';
-import type { PodRequest } from './pod-request.ts';
+import type { Delivery, PodRequest } from './pod-request.ts';
 import type { PodRun } from './pod-run.ts';
 
 type Turn = 'request' | 'start' | 'lookup' | 'send' | 'reply' | 'output' | 'delete';
@@ -166,6 +167,12 @@ function drawControl(sketch: Sketch, run: PodRun, pod: Rect, y: number): void {
   sketch.label('kubelet', kubelet, point(pod.x, y), ANCHORS.left);
 }
 
+/** A client sends no HTTP request until its connection is open. */
+function sentVerbOf({ first: { verb }, outcome, isTracked }: Delivery): string {
+  const isOpen = isTracked || outcome === 'answered' || outcome === 'waiting';
+  return !isOpen && HTTP_METHOD.test(verb) ? 'TCP' : verb;
+}
+
 /** From the Pod down to the network's boxes, which begin at `top`. */
 function drawRequest(sketch: Sketch, run: PodRun, pod: Rect, top: number): void {
   const [{ scale }, { request, t }, trail] = [sketch, run, trailOf(sketch, run)];
@@ -186,10 +193,10 @@ function drawRequest(sketch: Sketch, run: PodRun, pod: Rect, top: number): void 
     ]);
   }
   if (delivery === undefined) return;
-  const { service, first, answer, outcome, pod: server } = delivery;
+  const { service, answer, outcome, pod: server } = delivery;
   const target = sketch.rectOf(TARGET_ID);
   const ink = outcome === 'answered' || outcome === 'waiting' ? INK : TONES.bad;
-  trail('send', [point(send, from), point(send, top)], ink, [first.verb, point(send - 14, y)]);
+  trail('send', [point(send, from), point(send, top)], ink, [sentVerbOf(delivery), point(send - 14, y)]);
   if (service) trail('send', [point(send, bottomOf(sketch.rectOf(RULE_ID))), point(send, target.y)], ink);
   const colour = server ? run.cluster.colourOf(server) : INK;
   const status = /^\d{3}$/.exec(answer?.verb ?? '')?.[0] ?? '';

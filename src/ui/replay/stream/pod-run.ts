@@ -112,7 +112,7 @@ function requestWordingOf({ lookup, delivery }: PodRequest): Wording {
   }
   const { outcome, service, pod, policies } = delivery;
   if (policies.length > 0) return ['podRun.blocked', 'podRun.blocked'];
-  if (outcome === 'rejected' && service) return ['podRun.noEndpoints', 'podRun.service'];
+  if (outcome === 'rejected' && service) return ['podRun.noEndpoints', 'podRun.noEndpoints'];
   if (outcome !== 'answered' && outcome !== 'waiting') return ['podRun.failed', 'podRun.network'];
   if (!pod) return ['podRun.sent', 'podRun.network'];
   return service ? ['podRun.service', 'podRun.service'] : ['podRun.direct', 'podRun.network'];

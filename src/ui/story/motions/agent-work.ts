@@ -7,7 +7,7 @@ import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import type { Followed, Motion, Shot } from '../poses/motion.ts';
-import { statusTextOf } from '../poses/fields.ts';
+import { plain, statusTextOf } from '../poses/fields.ts';
 import { hasGivenUp } from './retries.ts';
 import { deliveriesOf, isAbandoned, placeOf, watchTrail } from './sender.ts';
 
@@ -57,8 +57,10 @@ function withPromptness(writes: readonly Write[], shot: Shot, cluster: Snapshot,
   const [{ fields = [], trails = [] }, cause] = [shot, promptnessOf(first)];
   const stamps = [first, ...rest].map((write): readonly [string, readonly Field[]] => {
     const own = promptnessOf(write);
-    const name = own === 'finished' ? statusTextOf(write.object) : t.say({ code: `stage.prompt.${own}` });
-    return [write.key, [{ name, value: t('stage.gone'), look: 'stamp' }]];
+    const gone: Field = { name: '', value: t('stage.gone'), look: 'stamp' };
+    return own === 'finished'
+      ? [write.key, [gone, plain('status', statusTextOf(write.object))]]
+      : [write.key, [{ ...gone, name: t.say({ code: `stage.prompt.${own}` }) }]];
   });
   const isAll =
     stamps.length === shot.subjects.length && rest.every((write) => promptnessOf(write) === cause);

@@ -337,6 +337,7 @@ const deleteWording = (writes: Writes, cluster: Snapshot): Wording =>
 
 function statusWording(writes: Writes): Wording {
   const { kind } = writes[0].object;
+  if (kind === 'CronJob') return ['reconcile', 'status.active', 'status'];
   const what = agreeOn(writes, (object) => statusField(object)?.value) ? 'status' : 'status.mixed';
   if (kind.startsWith('PersistentVolume'))
     return [
@@ -399,13 +400,19 @@ function endpointsWording(writes: Writes, cluster: Snapshot): Wording {
     keysOf(writes).flatMap((key) => readyAddressesOf(cluster.get(key)).map(() => cluster.evidenceOf(key))),
   );
   const isSelected = accountOf(writes[0]) === 'endpointslice-controller';
+  const owners = new Set(writes.flatMap(({ object }) => cluster.ownerOf(object)?.key ?? []));
+  const services = countOf([...owners].map((key) => cluster.evidenceOf(key)));
+  if (isSelected && services.value > 1 && ready.value > 1)
+    return ['service', 'endpoints.total', 'endpoints', { ready, services }];
   return ['service', 'endpoints', isSelected ? 'endpoints' : 'endpoints.manual', { ready }];
 }
 
-const failWording = (write: Write): Wording =>
-  isRestart(write)
-    ? ['run', 'restart', 'restart']
-    : ['run', 'fail', hasGivenUp(write.object as Pod) ? 'fail.final' : 'fail'];
+function failWording(write: Write): Wording {
+  const pod = write.object as Pod;
+  if (isRestart(write)) return ['run', 'restart', 'restart'];
+  if (!hasGivenUp(pod)) return ['run', 'fail', 'fail'];
+  return ['run', 'fail', pod.spec.containers.length > 1 ? 'fail.final' : 'fail.only'];
+}
 
 /** `fields` are those that the first record shows. */
 export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Snapshot): Wording {

@@ -99,7 +99,10 @@ function fieldNameOf(path: string): string {
   if (key !== undefined)
     return path.includes('.annotations.') ? key.slice(key.lastIndexOf('/') + 1) : shortLabels(key);
   const words = path.replaceAll(/\[[^\]]*\]/g, '').split('.');
-  return words.slice(/^(?:name|value|cpu|memory|key|app)$/.test(words.at(-1) ?? '') ? -2 : -1).join('.');
+  // An init container's image or command would pass for the app's.
+  const needsParent =
+    words.at(-2) === 'initContainers' || /^(?:name|value|cpu|memory|key|app)$/.test(words.at(-1) ?? '');
+  return words.slice(needsParent ? -2 : -1).join('.');
 }
 
 /** Of a text with several lines, the first one that the other version lacks. Comments come last. */
@@ -116,7 +119,7 @@ export function stampOf({ kind }: KubeObject, { path, before, after }: FieldChan
   const name = fieldNameOf(path);
   // Images from different repositories must not look the same.
   const [prefix = '', other] = new Set([before, after].flatMap((one) => (one ? repositoryOf(one) : [])));
-  const isShortened = name === 'image' && other === undefined;
+  const isShortened = /^(?:initContainers\.)?image$/.test(name) && other === undefined;
   const shown = (value: string) =>
     kind === 'Secret' && path.startsWith('data.') ? HIDDEN : isShortened ? shortImage(value) : value || '""';
   return {

@@ -111,9 +111,11 @@ function policyEntries(object: KubeObject, t: Translate): readonly Entry[] {
 function definitionEntries(value: KubeObject): readonly Entry[] {
   const textAt = (path: string, name: string) => stringIn(fieldsAt({ path: '', value }, path)[0], name) ?? '';
   const [group, version] = [textAt('spec', 'group'), textAt('spec.versions[]', 'name')];
+  // Without a namespace, the path of a namespaced kind can only list and watch.
+  const scope = textAt('spec', 'scope') === 'Namespaced' ? 'namespaces/*/' : '';
   return [
     ['kind', textAt('spec.names', 'kind')],
-    ['endpoint', `/apis/${group}/${version}/${textAt('spec.names', 'plural')}`],
+    ['endpoint', `/apis/${group}/${version}/${scope}${textAt('spec.names', 'plural')}`],
     ['scope', textAt('spec', 'scope')],
   ];
 }
