@@ -31,7 +31,7 @@ function lanesOf({ members, leader }: Replication): readonly MemberWrite[] {
 }
 
 function conclusionOf(replication: Replication, nameOf: (part: string) => string, t: Translate): string {
-  const { index, members, quorum, committedAtUs } = replication;
+  const { index, leader, members, quorum, committedAtUs } = replication;
   const late = members.filter((one) => !isInMajority(one, replication)).map(({ member }) => nameOf(member));
   const params = {
     index,
@@ -42,6 +42,8 @@ function conclusionOf(replication: Replication, nameOf: (part: string) => string
   };
   if (committedAtUs === undefined) return t('evidence.raft.noMajority', params);
   if (members.length === 1) return t('evidence.raft.alone', params);
+  if (members.some((one) => one.member === leader && !isInMajority(one, replication)))
+    return t('evidence.raft.followers', params);
   return t(late.length === 0 ? 'evidence.raft.all' : 'evidence.raft.majority', params);
 }
 

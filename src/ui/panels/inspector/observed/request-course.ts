@@ -59,6 +59,12 @@ export function apiRequestOf(trace: TraceWindow, event: TraceEvent): HopEvent | 
     : undefined;
 }
 
+/** kube-apiserver has let the caller act as another user, so the credentials are not that user's. */
+export function isImpersonated({ request: { programs }, model }: RequestCourse): boolean {
+  const flags = programs?.calls.find(({ id }) => id === programs.by)?.flags ?? {};
+  return ('as' in flags || 'kube-as-user' in flags) && model.steps.authentication !== 'failed';
+}
+
 const GATES = [
   ['authentication', ['authentication', 'audit']],
   ['authorization', ['priority-and-fairness', 'authorization']],

@@ -11,7 +11,7 @@ import css from '../panel.module.css';
 import { useIsTight } from '../use-is-tight.ts';
 import { ChangedFact, StatusFact, WhyFact } from './fact-rows.tsx';
 import { ObservedTitle } from './observed-head.tsx';
-import { type RequestCourse, requestCourseOf, type StageId } from './request-course.ts';
+import { isImpersonated, type RequestCourse, requestCourseOf, type StageId } from './request-course.ts';
 import { useReading } from './use-reading.ts';
 import { Waterfall } from './waterfall.tsx';
 
@@ -67,8 +67,10 @@ export function RequestSummary({ event, request }: RequestSummaryProps) {
   const facts = useRequestFacts(course.model);
   const [wanted, setOpen] = useState<StageId>();
   const open = course.stages.find(({ id, state }) => id === wanted && state !== 'unreached')?.id;
-  const hasTitle = !useIsTight() || open === undefined;
+  // The Raft diagram needs the title's height.
+  const hasTitle = (!useIsTight() && open !== 'wal') || open === undefined;
   const user = facts?.user ?? '';
+  const asUser = isImpersonated(course) ? 'evidence.user.impersonated' : 'evidence.user';
   return (
     <>
       {hasTitle && (
@@ -76,7 +78,7 @@ export function RequestSummary({ event, request }: RequestSummaryProps) {
           <ObservedTitle event={event} />
           {open === undefined && (
             <p className={css.subtitle}>
-              {t(event.kind === 'hop' && event !== request ? 'evidence.user.to' : 'evidence.user')}{' '}
+              {t(event.kind === 'hop' && event !== request ? 'evidence.user.to' : asUser)}{' '}
               <code>{user === '' ? (facts ? t('evidence.user.unknown') : '…') : user}</code>
             </p>
           )}

@@ -8,7 +8,7 @@ import { useText } from '../../../kit/i18n.ts';
 import { HIDDEN } from '../../../story/poses/fields.ts';
 import { MessageTable } from './message-table.tsx';
 import { RaftDiagram } from './raft-diagram.tsx';
-import type { RequestCourse, Stage } from './request-course.ts';
+import { isImpersonated, type RequestCourse, type Stage } from './request-course.ts';
 import css from './time.module.css';
 
 interface StageDetailProps {
@@ -38,6 +38,8 @@ function Content({ stage: { id }, course, facts }: StageDetailProps) {
     return table(messages.filter((hop) => isLate(hop) && (own.includes(hop) || hop.verb === 'MsgApp')));
   if (id === 'read' || id === 'cache') return table(etcdMessages);
   if (facts === undefined) return <p>{t('inspector.asking')}</p>;
+  if (id === 'authentication' && isImpersonated(course))
+    return <p>{t('evidence.about.impersonation', { user: facts.user })}</p>;
   if (id === 'authentication') return <Authentication {...{ model, facts }} />;
   if (id === 'authorization') return <Authorization {...{ model, facts }} />;
   return (

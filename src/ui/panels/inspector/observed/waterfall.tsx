@@ -8,7 +8,7 @@ import type { PartNames } from '../../../narration/part-names.ts';
 import { usePartNames } from '../../../session/use-part-names.ts';
 import { Axis, Bar } from './bars.tsx';
 import { componentNames } from './names.ts';
-import type { RequestCourse, Stage, StageId } from './request-course.ts';
+import { isImpersonated, type RequestCourse, type Stage, type StageId } from './request-course.ts';
 import { StageDetail } from './stage-detail.tsx';
 import css from './time.module.css';
 
@@ -89,7 +89,10 @@ function notesOf(
   if (id === 'watch') return watchNotes(course, names, t);
   if (id === 'proposal' || id === 'apply') return entryNotes(id, course, names, t);
   if (id === 'read' || id === 'cache') return [t(`evidence.note.${id}`)];
-  return facts === undefined ? [] : gateNotes(id, facts, t);
+  if (facts === undefined) return [];
+  if (id === 'authentication' && facts.credential !== 'none' && isImpersonated(course))
+    return [t(`evidence.note.caller.${facts.credential}`)];
+  return gateNotes(id, facts, t);
 }
 
 interface WaterfallProps {
