@@ -1,10 +1,10 @@
 /** Any event but an API request: a watch event, a call, a packet, a Raft message, a phase, a line or a note. */
 import { observed } from '../../../../protocol/evidence.ts';
-import type { HopEvent, TraceEvent } from '../../../../protocol/trace.ts';
+import type { HopEvent, ObjectEvent, TraceEvent } from '../../../../protocol/trace.ts';
 import { isOnNetwork } from '../../../inside/node-kernel/connections.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { formatClock, formatDuration } from '../../../kit/template.ts';
-import { describeEvent } from '../../../narration/event-text.ts';
+import { describeEvent, nameInKey, resourceInKey } from '../../../narration/event-text.ts';
 import { useSession } from '../../../session/hooks.ts';
 import { usePartNames } from '../../../session/use-part-names.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
@@ -18,14 +18,22 @@ import { PropertyList } from '../section.tsx';
 import { ChangedFact, StatusFact, WhyFact } from './fact-rows.tsx';
 import { componentNames } from './names.ts';
 import { ObservedTitle } from './observed-head.tsx';
-import { PacketFacts, PacketPath } from './packet-path.tsx';
+import { PacketPath } from './packet-path.tsx';
 import { RaftDiagram } from './raft-diagram.tsx';
 import { useDetailRows, useEventBody } from './raw-view.tsx';
 import { replicationAround } from './replication.ts';
 import { useReading } from './use-reading.ts';
 import { isWatchEvent, mainEffectsOf, writeBehind } from './why.ts';
 
-function MessageFacts({ hop }: { readonly hop: HopEvent }) {
+/** A watch with a selector reports a change as ADDED or DELETED if the object begins or ceases to match. */
+function SelectorNote({ hop: { verb, to, subject } }: { readonly hop: HopEvent }) {
+  const t = useText();
+  const isKubeletsPod = usePartNames().kindOf(to) === 'kubelet' && resourceInKey(subject) === 'pods';
+  if (verb === 'DELETED') return <small>{t('evidence.event.DELETED')}</small>;
+  return <small>{t(isKubeletsPod ? 'evidence.event.ADDED.kubelet' : 'evidence.event.ADDED')}</small>;
+}
+
+function MessageFacts({ hop, write }: { readonly hop: HopEvent; readonly write: ObjectEvent | undefined }) {
   const t = useText();
   const { trace } = useSession();
   const answer = hop.role === 'request' ? trace.answerOf(hop.exchange) : undefined;
@@ -35,6 +43,7 @@ function MessageFacts({ hop }: { readonly hop: HopEvent }) {
         <code>
           <b>{hop.verb}</b> <bdi>{hop.label}</bdi>
         </code>
+        {write?.verb === 'MODIFIED' && hop.verb !== 'MODIFIED' && <SelectorNote hop={hop} />}
       </Fact>
       <StatusFact hop={hop} />
       {answer && (
@@ -71,6 +80,13 @@ function Effects({ event }: { readonly event: TraceEvent }) {
   const names = componentNames(usePartNames());
   const effects = useReading(event, mainEffectsOf);
   if (effects.length === 0) return null;
+  const sentenceOf = (effect: TraceEvent): string => {
+    if (effect.kind === 'phase' && effect.chart === 'pod-worker') {
+      const code = `captions.pod-${effect.to.split('.').at(-1)}.what`;
+      if (t.has(code)) return t.say({ code, params: { object: nameInKey(effect.subject) } });
+    }
+    return t.say(describeEvent(effect, { ...names, has: t.has }));
+  };
   return (
     <section>
       <h3 className={css.heading}>{t('evidence.ledTo')}</h3>
@@ -78,9 +94,7 @@ function Effects({ event }: { readonly event: TraceEvent }) {
         {effects.map((effect) => (
           <li key={effect.id}>
             <EventIcon event={effect} kindOf={names.kindOf} />
-            <EvidenceLink to={observed(effect)}>
-              {t.say(describeEvent(effect, { ...names, has: t.has }))}
-            </EvidenceLink>
+            <EvidenceLink to={observed(effect)}>{sentenceOf(effect)}</EvidenceLink>
             <span>+{formatDuration(Math.max(0, effect.atUs - event.atUs))}</span>
           </li>
         ))}
@@ -128,17 +142,20 @@ export function EventSummary({ event }: { readonly event: TraceEvent }) {
         <ObservedTitle event={event} />
         {!packet && <Subtitle event={event} />}
       </div>
-      <Facts>
-        <WhyFact event={event} />
-        {packet ? <PacketFacts {...packet} /> : event.kind === 'hop' && <MessageFacts hop={event} />}
-        {event.kind !== 'hop' && event.part !== '' && (
-          <Fact name={t('evidence.part')}>
-            <PartLink part={event.part} />
-          </Fact>
-        )}
-        {write ? <ChangedFact write={write} /> : !replication && <ObjectFact event={event} />}
-      </Facts>
-      {packet && <PacketPath {...packet} />}
+      {packet ? (
+        <PacketPath {...packet} />
+      ) : (
+        <Facts>
+          <WhyFact event={event} />
+          {event.kind === 'hop' && <MessageFacts hop={event} write={write} />}
+          {event.kind !== 'hop' && event.part !== '' && (
+            <Fact name={t('evidence.part')}>
+              <PartLink part={event.part} />
+            </Fact>
+          )}
+          {write ? <ChangedFact write={write} /> : !replication && <ObjectFact event={event} />}
+        </Facts>
+      )}
       {replication ? (
         <RaftDiagram replication={replication} originUs={replication.startUs} />
       ) : (

@@ -1,7 +1,9 @@
 /** The top of an event's pages: the label, a chooser among the cited events, and who sent it to whom. */
 import { ArrowRight, Check } from 'lucide-react';
+import { useStore } from 'zustand';
 import type { PartId } from '../../../../protocol/ids.ts';
 import type { TraceEvent } from '../../../../protocol/trace.ts';
+import { heldPictureOf } from '../../../canvas/evidence/panel-link.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { SegmentedControl } from '../../../kit/tabs.tsx';
 import { describeEvent } from '../../../narration/event-text.ts';
@@ -9,13 +11,16 @@ import { highlightHandlers } from '../../../session/highlight.ts';
 import { useSession } from '../../../session/hooks.ts';
 import type { ShapeLabel } from '../../../session/state.ts';
 import { usePartNames } from '../../../session/use-part-names.ts';
+import { shortName } from '../../../widgets/objects/short-name.ts';
 import { Badge, Pill } from '../page-parts.tsx';
 import { usePanel } from '../panel-context.ts';
 import css from '../panel.module.css';
+import { useIsTight } from '../use-is-tight.ts';
 import { choiceNamesOf, componentNames } from './names.ts';
 
 /** More choices are in a list. */
 const CHOICE_LETTERS_MAX = 26;
+const POD_LETTERS_MAX = 16;
 
 function Chooser() {
   const t = useText();
@@ -56,7 +61,10 @@ function Chooser() {
 /** The picture's label, or else what the event itself is called. */
 export function useEventLabel(event: TraceEvent): ShapeLabel {
   const t = useText();
-  const { number = '', text = '' } = usePanel().selection.cited?.label ?? {};
+  const leg = useStore(heldPictureOf(useSession()), ({ path }) =>
+    path?.find(({ hop }) => hop.id === event.id),
+  );
+  const { number = String(leg?.number ?? ''), text = '' } = usePanel().selection.cited?.label ?? {};
   const own = event.kind === 'hop' ? event.verb : t(`inspector.title.${event.kind}`);
   return { number, text: text.replace(/\s*×\d+$/, '') || own };
 }
@@ -78,7 +86,8 @@ function PartName({ part }: { readonly part: PartId }) {
   const session = useSession();
   const { selection, show, isReadOnly } = usePanel();
   const names = usePartNames();
-  const name = componentNames(names).nameOf(part);
+  const whole = componentNames(names).nameOf(part);
+  const name = useIsTight() && names.kindOf(part) === 'process' ? shortName(whole, POD_LETTERS_MAX) : whole;
   if (isReadOnly) return <span>{name}</span>;
   return (
     <button

@@ -12,6 +12,7 @@ import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { StatusGlyph } from '../../../kit/status-glyph.tsx';
 import { formatDuration } from '../../../kit/template.ts';
+import { useIsPhone } from '../../../kit/use-is-phone.ts';
 import { nameInKey, verbWithReason } from '../../../narration/event-text.ts';
 import type { PathLeg } from '../../../pictures/cluster/messages/request-trails.ts';
 import { setInside } from '../../../session/change-canvas.ts';
@@ -22,10 +23,11 @@ import { endsOf, opensOrCloses, type RequestPath } from '../../../trace/traffic/
 import { shortName } from '../../../widgets/objects/short-name.ts';
 import { explainEndpointChoice } from '../endpoint-choice.ts';
 import { OpenRows } from '../open-rows.tsx';
-import { Fact } from '../page-parts.tsx';
+import { EvidenceLink, Fact, Facts } from '../page-parts.tsx';
 import { useOpenEvidence, usePanel } from '../panel-context.ts';
 import panel from '../panel.module.css';
 import { Axis, Bar } from './bars.tsx';
+import { WhyFact } from './fact-rows.tsx';
 import { type Leg, legsOf, outboundOf, translatedLegOf } from './packet-legs.ts';
 import css from './time.module.css';
 
@@ -44,16 +46,17 @@ const urlPathOf = ({ label }: HopEvent): string =>
 function RequestStatus({ path: { answer, answeredAtUs, isFailed } }: Pick<PacketProps, 'path'>) {
   const t = useText();
   const us = useSessionState((state) => state.playheadUs);
-  if (answer === undefined || answeredAtUs > us)
-    return <StatusGlyph status="pending" word={t('inspector.road.waits')} />;
+  if (answer === undefined) return <StatusGlyph status="pending" word={t('inspector.road.waits')} />;
   const verb = verbWithReason(answer.verb);
+  if (answeredAtUs > us)
+    return <StatusGlyph status="pending" word={t('evidence.packet.answerLater', { verb })} />;
   const isBad = isFailed || Number(answer.verb) >= 400;
   const word = t(answer.dueAtUs > us ? 'inspector.road.onItsWay' : 'inspector.road.answered', { verb });
   return <StatusGlyph status={isBad ? 'failed' : 'ready'} word={word} />;
 }
 
 /** The message, and the request that it is part of. */
-export function PacketFacts({ hop, path }: PacketProps) {
+function PacketFacts({ hop, path }: PacketProps) {
   const t = useText();
   const { request, stops } = path;
   const [source, destination] = endsOf(hop).split(' → ');
@@ -110,7 +113,7 @@ function LegRow({ leg, sinceUs, shareOf, isCurrent, number, isDrawn }: LegRowPro
     ...(hop.verb === 'SYN' && leg.length > 1 ? [t('evidence.packet.handshake')] : []),
     ...(isHandled ? [t('evidence.packet.handled', { took })] : []),
     took,
-  ];
+  ].map((note) => (isLater ? t('evidence.packet.later', { note }) : note));
   const verbs = [...new Set(leg.map(({ verb }) => verb))].join(', ');
   return (
     <button
@@ -149,6 +152,22 @@ function DnatRow({ passage: { kernel, to, newTo } }: { readonly passage: RuleTra
   );
 }
 
+/** After a DNAT, that decides where a packet goes, in both directions. */
+function DnatWhy({ passage, isOutbound }: { readonly passage: RuleTraversal; readonly isOutbound: boolean }) {
+  const t = useText();
+  const name = shortName(useEndpointNames()(passage.newTo), NAME_LETTERS_MAX);
+  const node = nameInKey(passage.kernel);
+  return (
+    <Fact name={t('evidence.why')}>
+      <EvidenceLink to={observed(passage.event)}>
+        {isOutbound
+          ? t('evidence.packet.why.dnat', { node, name })
+          : t('evidence.packet.why.return', { node })}
+      </EvidenceLink>
+    </Fact>
+  );
+}
+
 function usePathInPicture(listed: readonly PathLeg[]): void {
   const store = heldPictureOf(useSession());
   const path = useStable(listed);
@@ -170,6 +189,15 @@ function EndpointChoice({ passage }: { readonly passage: RuleTraversal }) {
     <div className={css.detail}>
       <p className={css.about}>{t('evidence.packet.choice', { from: passage.to, to: passage.newTo })}</p>
       <p>{t.say(explainEndpointChoice(passage, nameOf))}</p>
+      {!passage.isRejected && passage.newFrom !== passage.from && (
+        <p>
+          {t('evidence.packet.snat', {
+            from: passage.from,
+            to: passage.newFrom,
+            node: nameInKey(passage.kernel),
+          })}
+        </p>
+      )}
       {isReused && <p>{t('inspector.road.why.open')}</p>}
       <div className={panel.row}>
         <Button icon={Eye} onClick={() => setInside(session, { part: passage.kernel })}>
@@ -213,6 +241,8 @@ export function PacketPath({ hop, path }: PacketProps) {
   const { trace } = useSession();
   const { kindOf } = usePartNames();
   const endpointName = useEndpointNames();
+  // A phone's sheet is low, and the path explains the picture above it.
+  const isPathFirst = useIsPhone();
   // Each program on the way may have asked for a Service, and rules have chosen a Pod for it.
   const first = useRuleTraversal(path.exchanges[0]) ?? undefined;
   const second = useRuleTraversal(path.exchanges[1]) ?? undefined;
@@ -231,8 +261,18 @@ export function PacketPath({ hop, path }: PacketProps) {
   const drawn = numbered.filter((one) => outbound.includes(one.hop) === isOutbound);
   usePathInPicture(drawn);
   const asked = new Set<string>(path.stops.map(({ part }) => kindOf(part)));
+  const [, dnat] = [...passageOf].find(([one]) => one?.exchange === hop.exchange && one.id <= hop.id) ?? [];
+  const facts = <PacketFacts {...{ hop, path }} />;
   return (
     <>
+      <Facts>
+        {dnat && !opensOrCloses(hop) ? (
+          <DnatWhy passage={dnat} isOutbound={isOutbound} />
+        ) : (
+          <WhyFact event={hop} />
+        )}
+        {!isPathFirst && facts}
+      </Facts>
       <section
         className={css.waterfall}
         data-packets
@@ -257,6 +297,7 @@ export function PacketPath({ hop, path }: PacketProps) {
           );
         })}
       </section>
+      {isPathFirst && <Facts>{facts}</Facts>}
       <OpenRows
         rows={[
           ...passages.map((passage) => ({
