@@ -5,6 +5,7 @@ import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { type Evidence, observed, type StoredObject } from '../../../../protocol/evidence.ts';
 import type { PhaseEvent, TraceEvent } from '../../../../protocol/trace.ts';
+import type { EtcdDetail } from '../../../../protocol/view-state.ts';
 import { kindIn, summaryOf } from '../../../canvas/evidence/summary.ts';
 import { type Translate, useText } from '../../../kit/i18n.ts';
 import { describeEvent, nameInKey } from '../../../narration/event-text.ts';
@@ -46,9 +47,9 @@ export const faultKindOf = (event: TraceEvent | undefined): string | undefined =
     ? String(event.params['fault'])
     : undefined;
 
-function roleChangeOf({ from, to }: PhaseEvent): 'Leader' | 'steppedDown' | 'Follower' | 'Candidate' {
+function roleChangeOf({ from, to }: PhaseEvent): EtcdDetail['role'] | 'steppedDown' {
   if (to === 'Follower') return from === 'Leader' ? 'steppedDown' : to;
-  return to === 'Leader' ? to : 'Candidate';
+  return to === 'Leader' || to === 'PreCandidate' ? to : 'Candidate';
 }
 
 /** Several events are faults of one kind. */

@@ -17,6 +17,7 @@ import { usePartNames } from '../../../session/use-part-names.ts';
 import { detailRows } from '../detail-rows.ts';
 import { Fact, Facts, Page } from '../page-parts.tsx';
 import { usePanel } from '../panel-context.ts';
+import css from '../panel.module.css';
 import { PropertyList } from '../section.tsx';
 import { briefClock } from '../brief-clock.ts';
 import { Head } from './head.tsx';
@@ -25,23 +26,25 @@ import own from './state.module.css';
 
 const SCORED_NODES_SHOWN = 3;
 const NODES_SHOWN = 12;
+const ENTRIES_SHOWN = 3;
 
 function LogFact({ detail }: { readonly detail: EtcdDetail }) {
   const t = useText();
   const { applied, firstIndex, lastIndex } = detail;
-  const cells = cellsOf(detail);
+  const cells = cellsOf(detail).slice(-ENTRIES_SHOWN);
   return (
     <Fact name={t('evidence.state.log')}>
       <ol className={own.cells}>
         {cells.map((cell) => (
           <li key={cell.index}>
             <LogCell {...cell} />
-            <span>{cell.about}</span>
+            <span title={cell.about}>{cell.about.replace('/registry/', '…/')}</span>
           </li>
         ))}
       </ol>
       <LogLegend cells={cells} />
       <small>{t('evidence.state.log.about', { firstIndex, lastIndex, applied })}</small>
+      <small>{t('evidence.state.log.leases')}</small>
     </Fact>
   );
 }
@@ -70,6 +73,7 @@ function EtcdFacts({ detail }: { readonly detail: EtcdDetail }) {
       )}
       <Fact name={t('evidence.state.store')}>
         {t('evidence.state.keys', { n: keys, revision })}
+        <small>{t('evidence.state.revision')}</small>
         <small>{t('evidence.part.watches', { n: watchers })}</small>
       </Fact>
     </>
@@ -149,6 +153,17 @@ function DecisionFact({ decision }: { readonly decision: Decision }) {
   );
 }
 
+function DecisionFacts({ decision }: { readonly decision: Decision }) {
+  return (
+    <>
+      <Facts>
+        <DecisionFact decision={decision} />
+      </Facts>
+      <PluginScores decision={decision} />
+    </>
+  );
+}
+
 function StateFacts({ state: { status, waitingFor, detail, rows } }: { readonly state: ViewState }) {
   const t = useText();
   const decision = lastDecisionOf(detail);
@@ -167,6 +182,7 @@ function StateFacts({ state: { status, waitingFor, detail, rows } }: { readonly 
       </Facts>
       {decision && <PluginScores decision={decision} />}
       <div className={own.rows} data-counters={detail.kind === 'kube-scheduler'}>
+        {detail.kind === 'kube-scheduler' && <h3 className={css.heading}>{t('evidence.state.counters')}</h3>}
         <PropertyList rows={others} />
       </div>
     </>
@@ -180,6 +196,8 @@ export function StatePage({ cited, evidence }: { readonly cited: Citation; reado
   const { part, atUs = cited.atUs } = evidence;
   const name = usePartNames().nameOf(part);
   const state = session.trace.viewStateAt(part, atUs);
+  // A picture cites the scheduler at an instant of its own for a decision. Its status then would be out of date.
+  const decision = evidence.atUs === undefined ? undefined : lastDecisionOf(state?.detail);
   const buttons = !isReadOnly && (
     <>
       <Button look="fill" icon={Info} onClick={() => show({ kind: 'part', id: part, from: selection })}>
@@ -196,9 +214,13 @@ export function StatePage({ cited, evidence }: { readonly cited: Citation; reado
         cited={cited}
         badge={t('evidence.state')}
         title={name}
-        lead={t('evidence.state.lead', { clock: briefClock(atUs) })}
+        lead={
+          decision
+            ? t('evidence.state.lead.decision', { clock: briefClock(decision.startedAtUs) })
+            : t('evidence.state.lead', { clock: briefClock(atUs) })
+        }
       />
-      {state && <StateFacts state={state} />}
+      {decision ? <DecisionFacts decision={decision} /> : state && <StateFacts state={state} />}
     </Page>
   );
 }
