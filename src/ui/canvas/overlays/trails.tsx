@@ -13,6 +13,7 @@ import { FrameView } from '../frame-view.tsx';
 import type { ClusterFrame } from '../../pictures/cluster/layout/cluster-layout.ts';
 import { drawMessageTrails } from '../../pictures/cluster/messages/message-trails.ts';
 import { drawRequestPath, type PathLeg } from '../../pictures/cluster/messages/request-trails.ts';
+import { reachingDot } from './reach-dots.ts';
 
 interface TrailsProps {
   readonly story: Story;
@@ -29,7 +30,11 @@ function RequestTrails({ path, drawn }: { readonly path: readonly PathLeg[]; rea
     ({ playheadUs }) => path.filter(({ hop }) => hop.atUs <= playheadUs).length,
   );
   const selected = useSessionState(({ selection }) => Number(selection?.id));
-  const frame = useMemo(() => drawRequestPath(drawn, path, sentCount), [drawn, path, sentCount]);
+  const frame = useMemo(() => {
+    const { wires, labels } = drawRequestPath(drawn, path, sentCount);
+    const hops = path.map(({ hop }) => hop);
+    return { labels, wires: wires.map((wire) => reachingDot(wire, hops, drawn.frame.items)) };
+  }, [drawn, path, sentCount]);
   return (
     <g data-trails={frame.wires.length}>
       <FrameView frame={frame} />
