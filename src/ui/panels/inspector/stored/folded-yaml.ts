@@ -22,7 +22,7 @@ export interface YamlLine {
   readonly isSection?: true;
 }
 
-const LINES_MAX = 13;
+const LINES_MAX = 12;
 const CANDIDATES_MAX = 24;
 const CHANGED_MAX = 2;
 
