@@ -1,5 +1,6 @@
 /** The last step of a command that writes: its whole path on one picture, with a verdict. */
 import { memoizeRecent } from '../../../base/collections/memo.ts';
+import type { RootCause } from '../../../diagnosis/chain.ts';
 import { claimKeysOf } from '../../../kube/pods/volumes.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { type Caption, fact, type Fact } from '../../../protocol/cited-text.ts';
@@ -105,6 +106,10 @@ function withCreations({ trace, action }: Episode, writes: readonly Write[]): re
   );
 }
 
+/** Another fault of a Service would not explain its missing external IP. */
+const isBesideThePoint = (cause: RootCause, { verdict }: Conclusion): boolean =>
+  verdict.trouble?.name === 'external' && cause.field !== 'spec.type';
+
 /** Undefined until the rules of the diagnosis have been loaded. */
 function diagnosed(outcome: Conclusion): Conclusion | undefined {
   const { cluster, verdict, t } = outcome;
@@ -115,9 +120,7 @@ function diagnosed(outcome: Conclusion): Conclusion | undefined {
   // The diagnosis of another object would not explain the headline.
   const key = (verdict.trouble ? [verdict.trouble.key] : verdict.concerns).find(chainOf);
   const cause = key === undefined ? undefined : chainOf(key)?.rootCause;
-  if (key === undefined || cause === undefined) return outcome;
-  // Nor would another fault of a Service explain its missing external IP.
-  if (verdict.trouble?.name === 'external' && cause.field !== 'spec.type') return outcome;
+  if (key === undefined || cause === undefined || isBesideThePoint(cause, outcome)) return outcome;
   const isQuoted = cause.isUnknown && verdict.kind !== 'succeeded' && verdict.message !== '';
   const message = isQuoted ? verdict.message : t.say(cause.text).replaceAll('`', '');
   const kind = verdict.kind === 'failed' ? 'failed' : 'waiting';

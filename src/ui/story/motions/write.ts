@@ -128,9 +128,10 @@ function releaseFields({ metadata }: KubeObject, t: Translate): readonly Field[]
 }
 
 /** A CronJob has no phase. This is the ACTIVE column of `kubectl get`. */
-function activeJobsField(cronJob: KubeObject): Field {
-  const { active = [] } = (cronJob['status'] ?? {}) as { readonly active?: readonly unknown[] };
-  return { ...plain('active', active.length), fieldPath: 'status.active', look: 'stamp' };
+function activeJobsField(object: KubeObject): Field | undefined {
+  if (object.kind !== 'CronJob') return undefined;
+  const { active = [] } = (object['status'] ?? {}) as { readonly active?: readonly unknown[] };
+  return { ...plain('active', active.length), fieldPath: 'status.active' };
 }
 
 /** The fields of a record after a write, with what has changed as a stamp. */
@@ -145,13 +146,12 @@ export function stampedFields(write: Write, cluster: Snapshot, t: Translate): re
   if (isRestart(write)) return [restartField(write), ...usual];
   if (effect === 'unschedulable')
     return [{ ...plain('PodScheduled', 'False'), look: 'stamp', tone: 'warning' }, ...usual];
-  if (object.kind === 'CronJob' && effect === 'status') return [activeJobsField(object), ...usual];
   const changed =
     effect === 'bind'
       ? plain('nodeName', (object as Pod).spec.nodeName ?? '')
       : effect === 'finish'
         ? usual[0]
-        : statusField(object);
+        : (activeJobsField(object) ?? statusField(object));
   return changed
     ? [
         { ...changed, look: 'stamp', ...(effect === 'ready' && { tone: 'good' }) },
