@@ -199,19 +199,6 @@ function startOf({ writes: [first], atUs }: Motion): number {
   return write?.event.atUs ?? atUs;
 }
 
-/** Old Pods stop while their replacements start. Shown afterwards, a quick stop would seem to wait for them. */
-function withPromptStops(parts: readonly (readonly Motion[])[]): readonly (readonly Motion[])[] {
-  const firsts = parts.map((motions) => motions.at(-1)?.writes[0]);
-  const stop = firsts.findIndex(
-    (write) => write?.effect === 'remove' && placeOf(write.request.from) === 'nodes',
-  );
-  const mark = firsts.findLastIndex((write, i) => i < stop && write?.effect === 'mark');
-  const bind = firsts.findIndex((write, i) => i > mark && i < stop && write?.effect === 'bind');
-  const own = parts[stop];
-  // A slow stop has a wait before it, and keeps its place.
-  return mark < 0 || bind < 0 || own?.length !== 1 ? parts : parts.toSpliced(stop, 1).toSpliced(bind, 0, own);
-}
-
 const withPassing = (motion: Motion, passing: ReadonlyMap<Write, Write>): Motion => ({
   ...motion,
   writes: [
@@ -267,7 +254,7 @@ export function selectMotions(episode: Episode): readonly Motion[] {
     .filter(({ length }) => length > 0)
     .toSorted((a, b) => startOf(a.at(-1) as Motion) - startOf(b.at(-1) as Motion));
   const [ownPod, freed] = [ownPodOf(writes), freedPodOf(writes)];
-  const main = withPromptStops(ordered)
+  const main = ordered
     .flat()
     .map((motion) => withPassing(motion, passing))
     .map((motion) => (freed ? withWaitingPod(motion, freed) : motion));

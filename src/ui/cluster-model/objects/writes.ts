@@ -75,8 +75,15 @@ function versionsOf(trace: TraceWindow, { key, atUs }: ObjectEvent) {
 const endsHeartbeat = ({ key, verb }: ObjectEvent): boolean =>
   verb === 'DELETED' && key.startsWith('leases.coordination.k8s.io/kube-node-lease/');
 
+/** Only a quota's status is routine. */
+const endsQuota = ({ key, verb }: ObjectEvent): boolean =>
+  verb === 'DELETED' && key.startsWith('resourcequotas/');
+
+const isRoutine = (event: ObjectEvent): boolean =>
+  BACKGROUND.test(event.key) && !endsHeartbeat(event) && !endsQuota(event);
+
 const isHidden = (event: ObjectEvent, { from, to, subject }: HopEvent, isOwn: boolean): boolean =>
-  from === to || (BACKGROUND.test(event.key) && !(isOwn && subject === event.key) && !endsHeartbeat(event));
+  from === to || (isRoutine(event) && !(isOwn && subject === event.key));
 
 /** A container that its probe has restarted may be Ready again, but only until the probe fails once more. */
 function withoutRecoveries(writes: readonly Write[]): readonly Write[] {

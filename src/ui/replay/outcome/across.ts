@@ -202,7 +202,7 @@ function drawFloor(
       );
 }
 
-/** The watch fans out to the nodes. The uppermost one has reported, and its report stands for all, because the others would cross the watch. */
+/** The watch fans out to the nodes, and their reports merge. */
 function drawTailHop(
   sketch: Sketch,
   hop: Hop,
@@ -214,8 +214,8 @@ function drawTailHop(
   const { etcd, railY, writeY, watchY } = rows;
   const [top, isWatch] = [point(x, bottomOf(etcd) - CARD_MARGIN), hop.kind === 'watch'];
   const bus = rightOf(etcd) + (isWatch ? 31 : 15);
-  for (const { name, agent } of isWatch ? nodes.filter((one) => one.isWatching) : nodes.slice(0, 1)) {
-    const own = isWatch ? onNode(hop, name) : hop;
+  for (const { name, agent } of nodes.filter((one) => one.isWatching || !isWatch)) {
+    const own = onNode(hop, name);
     if (own.messages.length === 0) continue;
     const level = centreOf(agent).y + (isWatch ? 7 : -7);
     // A tiny jog would look like a mistake.

@@ -78,7 +78,7 @@ export function nodeWidthsOf(stage: Stage, outcome: Outcome, { subject }: Scale)
 const agentId = (node: string): string => `agent:${node}`;
 const workId = (node: string, lane: number): string => `work:${node}:${lane}`;
 
-/** The node whose report is drawn: the one where the path stops, if it has sent one. */
+/** The node whose report must be drawn: the one where the path stops, if it has sent one. */
 function reporterOf({ hops }: Stage, { verdict: { trouble } }: Outcome): string | undefined {
   const writes = hops.find(({ kind }) => kind === 'write')?.writes ?? [];
   const own = writes.filter((one) => isSame(one, trouble));
@@ -413,11 +413,8 @@ function nodesColumn(at: Size, stage: Stage | undefined, max: number, outcome: O
       ...podsOf(stage, outcome).map(nodeOf),
     ].filter(Boolean),
   );
-  const [sorted, more] = [nodeNamesOf(outcome.cluster, involved, max), involved.size - max];
-  // Only the uppermost open node can report without crossing the watch.
-  const reporter = stage && reporterOf(stage, outcome);
-  const isTop = sorted.find((name) => open.includes(name)) === reporter;
-  const names = isTop ? sorted : sorted.toSorted((a, b) => Number(b === reporter) - Number(a === reporter));
+  const names = nodeNamesOf(outcome.cluster, involved, max);
+  const more = involved.size - max;
   const closed = names.map(
     (name) => !open.includes(name) && closedNode(name, stage, at.width, outcome, scale),
   );

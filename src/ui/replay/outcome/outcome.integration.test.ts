@@ -367,9 +367,15 @@ function statusAt(key: string, us: number): string {
   return object ? `${word} ${ready}` : 'gone';
 }
 
-/** Pairs of numbered lines that touch. The branches of one line, and the client's lines, share a trunk. */
+/**
+ * Pairs of numbered lines that touch. The branches of one line, and the client's lines, share a trunk.
+ * The reports of the lower nodes have to cross the watch.
+ */
 function crossingsOf({ wires }: Frame): readonly string[] {
-  const lines = wires.filter(({ id }) => id.startsWith('hop:'));
+  const all = wires.filter(({ id }) => id.startsWith('hop:'));
+  const lines = all.filter(
+    ({ points }, i) => !all.slice(0, i).some((one) => jsonEqual(one.points.at(-1), points.at(-1))),
+  );
   const isBranch = (a: Wire, b: Wire) => [0, -1].some((end) => jsonEqual(a.points.at(end), b.points.at(end)));
   return lines.flatMap((line, i) =>
     lines
@@ -456,7 +462,7 @@ test('a Deployment takes six numbered hops, and a later command does not change 
   const reports = drawingFrameOf(outcome.draw, AREAS.wide, true).wires.filter(({ id }) =>
     id.startsWith('hop:9:'),
   );
-  expect(reports.map(({ id }) => id.split(':').at(-1))).toEqual(['node-1']);
+  expect(reports.map(({ id }) => id.split(':').at(-1))).toEqual(['node-1', 'node-3']);
   expect(en.say(outcome.what)).toBe('kubectl creates Deployment shop, and 3 Pods are running.');
   expect(en.say(outcome.why)).toMatch(
     /^The Deployment controller creates 1 ReplicaSet\..* start the Pods\.$/,

@@ -14,7 +14,7 @@ import { compareNames } from '../../narration/decision/checks.ts';
 import { TONES } from '../../shapes/basics.ts';
 import type { Place } from '../../shapes/poses/pose.ts';
 import { syncsAfter } from '../../story/motions/proxy.ts';
-import { deliveriesOf, placeOf, senderOf, verbOf } from '../../story/motions/sender.ts';
+import { accountOf, deliveriesOf, placeOf, senderOf, verbOf } from '../../story/motions/sender.ts';
 import { aliasOf, specOf, statusField } from '../../story/poses/fields.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
 import { isDown } from '../parts/places.ts';
@@ -150,19 +150,24 @@ export const recordsOf = (writes: readonly Write[]): readonly Write[] =>
   );
 
 /** It counts records, not requests, so that the label agrees with the cards. */
+/** It also deletes kinds that no story shows, such as Events, so a count would be too low. */
+const emptiesNamespace = (records: readonly Write[]): boolean =>
+  records.every((one) => accountOf(one) === 'namespace-controller' && one.object.kind !== 'Namespace');
+
 function writeHop(writes: readonly Write[], slot: number, result: Result): Hop {
   const records = recordsOf(writes);
   const [verb = '', other] = verbsOf(records);
   // A kubelet's request is a Pod's second DELETE, which must not look like the first.
   const isRemoval = records.every((one) => isKubelet(one) && isDeletion(one));
   const effects = new Set(distinct(writes.toReversed()).map(({ effect }) => effect));
+  const count = emptiesNamespace(records) ? 0 : records.length;
   const colour = records.every(({ before }) => before === undefined)
     ? colourOf(records, result)
     : (EFFECT_COLOURS.find(([effect]) => effects.has(effect))?.[1] ?? 'var(--now)');
   return {
     kind: 'write',
     index: 0,
-    verb: times(other ? 'write' : isRemoval ? result.t('replay.outcome.remove') : verb, records.length),
+    verb: times(other ? 'write' : isRemoval ? result.t('replay.outcome.remove') : verb, count),
     colour,
     slot,
     writes,
@@ -230,6 +235,7 @@ function noteOf(writes: Writes, t: Translate): Fact<string> {
   if (records.every((one) => one.effect === 'status' && statusField(one.object)?.value === 'Bound'))
     return fact(t('replay.outcome.does.claims'), sent);
   if (records.every((one) => one.effect === 'status')) return fact(t('replay.outcome.does.status'), sent);
+  if (emptiesNamespace(records)) return fact(t('replay.outcome.does.empty'), sent);
   const counted = countedOf(records, t);
   const isScaling = ({ before, after }: Write) => specOf(before).replicas !== specOf(after).replicas;
   if (records.some((one) => one.effect === 'update') && records.every(isScaling))

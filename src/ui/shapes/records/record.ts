@@ -408,14 +408,19 @@ export function tileBox(record: RecordView, form: number | 'line' | 'name', scal
 /** Records without room for their names. */
 export function sheetsBox(records: readonly RecordView[], scale: Scale, cue: number, max = SHEETS_MAX): Box {
   const isAlike = max === SHEETS_MAX && records.every(({ kind }) => kind === records[0]?.kind);
-  const sign = isAlike ? `${records.length > max ? '… ' : ''}${records[0]?.kind} ×` : '+';
+  const undrawn = records.slice(max);
+  const sign = isAlike ? `${undrawn.length > 0 ? '… ' : ''}${records[0]?.kind} ×` : '×';
+  const count =
+    isAlike || undrawn.length === 0
+      ? countWord(sign, records, scale.label)
+      : countWord('+', undrawn, scale.label);
   const sheets = records.slice(0, max).map((record) => recordBox(record, 'sheet', scale, cue));
   return row(
     {},
     {
       ...wrapped(scale.subject * 17, 5, [
         ...sheets,
-        row({ padding: [0, 2] }, countWord(sign, records, scale.label)),
+        row({ padding: [0, 2] }, count),
       ]),
       id: recordId('folded'),
     },

@@ -13,8 +13,8 @@ export type Writes = readonly [Write, ...Write[]];
 /** A controller's writes that are further apart are separate decisions. */
 const SAME_DECISION_IN_US = 2_000_000;
 
-/** A Pod that waits out its grace period stops long after the others. */
-const SAME_STOP_IN_US = 10_000_000;
+/** A Pod that stops this much later gets a wait of its own, during which the others are already gone. */
+const SAME_STOP_IN_US = 3_000_000;
 
 const GARBAGE_COLLECTOR = 'system:serviceaccount:kube-system:generic-garbage-collector';
 const POD_COLLECTOR = 'system:serviceaccount:kube-system:pod-garbage-collector';
