@@ -1,19 +1,14 @@
 /** The clips that take the cluster's place, as the page would play them: in lessons, storylines and the tour. */
 import type { TraceWindow } from '../../src/ui/trace/trace-window.ts';
-import {
-  type Caption,
-  type CitedText,
-  citedText,
-  fact,
-  type Variables,
-} from '../../src/protocol/cited-text.ts';
-import { evidenceAt } from '../../src/ui/trace/evidence-at.ts';
+import { type Caption, type CitedText, citedText, type Variables } from '../../src/protocol/cited-text.ts';
 import type { LessonStep } from '../../src/lessons/format/lesson.ts';
 import { MAP_LAYERS } from '../../src/protocol/step-view.ts';
+import { lastStoppedCard } from '../../src/ui/architecture/card-faults.ts';
 import { federationLayoutOf } from '../../src/ui/architecture/federation-layout.ts';
 import { federationSourceOf, startSideFederation } from '../../src/ui/architecture/federation-source.ts';
-import { inventoryAt, type World } from '../../src/ui/architecture/model/inventory.ts';
+import { type Card, inventoryAt, type World } from '../../src/ui/architecture/model/inventory.ts';
 import { openArchitecture } from '../../src/ui/architecture/open-architecture.ts';
+import { outageTextsAt } from '../../src/ui/architecture/outage-texts.ts';
 import { type Direction, mapLayoutOf, mapPoseOf } from '../../src/ui/architecture/pose/pose.ts';
 import { startAll, stop } from '../../src/ui/architecture/stop-card.ts';
 import { storylineOf } from '../../src/ui/architecture/storylines/storyline.ts';
@@ -170,25 +165,26 @@ async function advance(session: Session, us: number): Promise<void> {
 
 /** Stops one component after the other, and starts it again. */
 async function stoppedClips(session: Session): Promise<Clips> {
-  const stops: (readonly [kind: string, us: number, node: string])[] = [];
+  const stops: (readonly [us: number, card: Card | undefined])[] = [];
   for (const kind of STOPPED) {
     const card = inventoryAt(worldOf(session), session.playhead.us).cards.find((one) => one.kind === kind);
     await advance(session, session.playhead.us + 1);
     if (card !== undefined) await stop(session, card);
     await advance(session, session.playhead.us + OUTAGE_IN_US);
-    stops.push([kind, session.playhead.us, card?.node ?? '']);
+    stops.push([session.playhead.us, lastStoppedCard(session)]);
     await advance(session, session.playhead.us + 1);
     await startAll(session);
     await advance(session, session.playhead.us + OUTAGE_IN_US);
   }
   return (t) =>
     clipsOf(
-      stops.map(([kind, us, node]) => [
-        textOf(`stopped.${kind}`, { node: fact(node, evidenceAt(session.trace, `nodes/${node}`, us)) }),
-        textOf(`breaks.${kind}`),
-        layoutOf(session, us, { kind: 'overview' }, t),
-        { trace: session.trace, us, sinceUs: us },
-      ]),
+      stops.map(([us, card]) => {
+        const { trace } = session;
+        const texts = outageTextsAt(trace, us, card, t);
+        if (texts === undefined) throw new Error(`No component is stopped at ${us} µs.`);
+        const layout = layoutOf(session, us, { kind: 'overview' }, t);
+        return [texts.what, texts.why[0], layout, { trace, us, sinceUs: us }];
+      }),
     );
 }
 

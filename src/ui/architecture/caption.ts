@@ -13,8 +13,7 @@ import { isStop, lastStoppedCard } from './card-faults.ts';
 import { faultStepAt } from './fault-story.ts';
 import { sideFederationOf } from './federation-source.ts';
 import type { ComponentKind } from './model/components.ts';
-import { outageAt } from './outage.ts';
-import { nameOf } from './pose/cards.ts';
+import { outageTextsAt } from './outage-texts.ts';
 import { type Storyline, storylineOf } from './storylines/storyline.ts';
 import './texts.ts';
 import { TOUR } from './tour.ts';
@@ -43,34 +42,15 @@ function emptyCaptionOf(session: Session, layer: ArchitectureLayer, t: Translate
 }
 
 function outageCaptionOf(session: Session, t: Translate): ArchitectureCaption | undefined {
-  const { trace, playhead } = session;
-  const outage = outageAt(trace, playhead.us);
-  if (outage === undefined) return undefined;
-  const { waits, command, users } = outage;
   const card = lastStoppedCard(session);
-  const sentences = [
-    command && command !== 'succeeds' && t(`architecture.outage.${command}`),
-    waits[0] &&
-      t.say({
-        code: `architecture.outage.${waits[0].reason}`,
-        params: { n: waits.filter(({ reason }) => reason === waits[0]?.reason).length },
-      }),
-    users && t(`architecture.outage.${users}`),
-    card?.pod && t('architecture.outage.paused'),
-  ].filter(Boolean);
-  const isWhole = card !== undefined && !card.isReplica;
-  return {
-    id: `outage ${card?.id}`,
-    what: isWhole
-      ? t.say({
-          code: `architecture.stopped.${card.kind}`,
-          params: { name: nameOf(card, t), node: card.node },
-        })
-      : card
-        ? t('architecture.stopped.replica', { name: nameOf(card, t) })
-        : t('architecture.outage.what'),
-    why: sentences.join(t.locale === 'en' ? ' ' : '') || t('architecture.outage.none'),
-  };
+  const texts = outageTextsAt(session.trace, session.playhead.us, card, t);
+  return (
+    texts && {
+      id: `outage ${card?.id}`,
+      what: t.say(texts.what),
+      why: texts.why.map((one) => t.say(one)).join(t.locale === 'en' ? ' ' : ''),
+    }
+  );
 }
 
 /** Null unless the view is on screen outside a lesson. */

@@ -418,10 +418,7 @@ export function sheetsBox(records: readonly RecordView[], scale: Scale, cue: num
   return row(
     {},
     {
-      ...wrapped(scale.subject * 17, 5, [
-        ...sheets,
-        row({ padding: [0, 2] }, count),
-      ]),
+      ...wrapped(scale.subject * 17, 5, [...sheets, row({ padding: [0, 2] }, count)]),
       id: recordId('folded'),
     },
   );
