@@ -45,7 +45,7 @@ export function renderResponseObject(call: Call, body: unknown, context: Context
   if (resource === null || object === null || typeof object !== 'object' || object.kind !== resource.kind)
     return body;
   const form = responseFormOf(call.request.accept);
-  return renderObject(toVersion(resource, object), resource, form, call.request, context);
+  return renderObject(toVersion(resource, object, form), resource, form, call.request, context);
 }
 
 function headersOf({ plan }: Call, body: unknown): HttpResponse['headers'] {

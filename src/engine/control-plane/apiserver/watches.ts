@@ -68,7 +68,7 @@ function sendWatchEvent(
 ): void {
   const { resource } = watcher;
   const { namespace, name = '' } = object.metadata;
-  const versioned = toVersion(resource, object);
+  const versioned = toVersion(resource, object, watcher.form);
   const body =
     watcher.form === 'object'
       ? versioned

@@ -8,6 +8,7 @@ import { listAt, textAt, valueAt } from '../describe/fields.ts';
 import type { Backends } from '../describe/network.ts';
 import { formatDescription } from '../describe/sections.ts';
 import { formatLabels, formatLabelSelector, type Labels } from '../../../../kube/notation/labels.ts';
+import { kindOf } from '../../../../kube/kinds/kinds.ts';
 import type { Lease, Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Deployment, ReplicaSet } from '../../../../kube/types/workload.ts';
@@ -209,10 +210,14 @@ export function* describeOneObject(
   shell: Shell,
   withEvents: boolean,
 ): Step<{ readonly text: string } | { readonly error: string }> {
-  const { resource, name } = target;
+  const { name } = target;
+  // An autoscaler is described as v2, whichever version was named.
+  const latest =
+    target.resource.group === 'autoscaling' ? kindOf('autoscaling/v2', target.resource.kind) : undefined;
+  const resource = latest ?? target.resource;
   const answer = yield* ask({
     method: 'GET',
-    path: pathOf(target, namespace),
+    path: pathOf({ ...target, resource }, namespace),
     accept: TYPED,
     subject: subjectOf(resource, namespace, name),
   });

@@ -42,7 +42,7 @@ function wholeObject(call: Call, object: KubeObject): StageOutput | Status {
     const checked = checkFields(call, object, plainError);
     return isRefusal(checked) ? checked : { object: checked.object, defaulted: checked.object };
   }
-  const whole = applyDefaults(fromVersion(resource, withSkeleton(goRoundTrip(object))));
+  const whole = applyDefaults(fromVersion(resource, withSkeleton(goRoundTrip(object)), call.current?.object));
   return { object: whole, defaulted: whole };
 }
 

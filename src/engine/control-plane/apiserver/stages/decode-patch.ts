@@ -151,7 +151,9 @@ export function decodePatch(call: Call): StageOutput | Status {
   if (mismatch !== undefined) return mismatch;
   const placed = inRequestNamespace(call.info, checked.object);
   const whole =
-    resource.custom === undefined ? applyDefaults(fromVersion(resource, withSkeleton(placed))) : placed;
+    resource.custom === undefined
+      ? applyDefaults(fromVersion(resource, withSkeleton(placed), current))
+      : placed;
   return {
     object: whole,
     defaulted: whole,

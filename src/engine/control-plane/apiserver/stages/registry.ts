@@ -11,6 +11,7 @@ import {
   success,
 } from '../../../../kube/api/status.ts';
 import { jsonEqual, type KubeObject, type ObjectMeta } from '../../../../kube/json/value.ts';
+import { isV1Autoscaler, toV1 } from '../autoscaler-versions.ts';
 import { actorOf, isApply, shapeOf } from '../field-managers.ts';
 import { listOptionsRefusal, listRevision } from '../list-options.ts';
 import { withCause } from '../refusal-cause.ts';
@@ -138,9 +139,11 @@ function withFirstRecord(call: Call, object: KubeObject, world: StageWorld): Kub
   const isKept = resource.custom !== undefined || request.headers !== undefined;
   if (!isKept || isApply(request)) return object;
   // What admission adds is nobody's.
+  const defaulted = call.defaulted ?? object;
+  const sent = isV1Autoscaler(resource) ? toV1(defaulted) : defaulted;
   const { metadata } = withUpdatedManagedFields(
-    emptyObject(object.apiVersion, object.kind),
-    call.defaulted ?? object,
+    emptyObject(sent.apiVersion, sent.kind),
+    sent,
     actorOf(call, world),
     shapeOf(resource),
   );
@@ -202,7 +205,12 @@ function planUpdate(call: Call, world: StageWorld): Plan | Status {
 function withRecord(call: Call, next: KubeObject, old: KubeObject, world: StageWorld): KubeObject {
   const hasRecord = old.metadata.managedFields !== undefined || next.metadata.managedFields !== undefined;
   if (!hasRecord || isApply(call.request)) return next;
-  return withUpdatedManagedFields(old, next, actorOf(call, world), shapeOf(call.info.resource as Resource));
+  const resource = call.info.resource as Resource;
+  const actor = actorOf(call, world);
+  if (!isV1Autoscaler(resource)) return withUpdatedManagedFields(old, next, actor, shapeOf(resource));
+  // A manager's fields are those of the version that it wrote.
+  const { metadata } = withUpdatedManagedFields(toV1(old), toV1(next), actor, shapeOf(resource));
+  return { ...next, metadata };
 }
 
 /** An update that was made of another object, or from another state, than the stored one. */

@@ -40,7 +40,10 @@ function withPatched(call: Call, { resource }: WebhookCall, patched: KubeObject)
     namespaceRefusal(info, decoded.object) ??
     (info.name === '' ? undefined : nameRefusal(info, decoded.object.metadata.name));
   if (mismatch !== undefined) return mismatch;
-  const whole = inRequestNamespace(info, applyDefaults(fromVersion(resource, withSkeleton(decoded.object))));
+  const whole = inRequestNamespace(
+    info,
+    applyDefaults(fromVersion(resource, withSkeleton(decoded.object), object)),
+  );
   const generated = hidesName(call) && !whole.metadata.name && { name: object?.metadata.name };
   const next = { ...whole, metadata: { ...whole.metadata, ...generated } };
   return { object: next, mutated: next };
