@@ -19,6 +19,7 @@ export type AmountRule =
   | 'usage'
   | 'usage.hold'
   | 'bounds'
+  | 'disabled'
   | 'heartbeat'
   | 'toleration'
   | 'toleration.wait'

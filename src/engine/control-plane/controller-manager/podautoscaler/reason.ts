@@ -3,7 +3,7 @@ import { parseQuantity, scaledInt64 } from '../../../../kube/notation/quantity.t
 import type { MetricSource } from '../../../../kube/types/autoscaling.ts';
 import type { Reason } from '../../../../protocol/reason.ts';
 import { amountReason, listReason } from '../../../client-go/reasons.ts';
-import type { Decision } from './decision.ts';
+import { type Decision, minimumOf } from './decision.ts';
 import type { Autoscaler, MetricValue } from './types.ts';
 
 const sourceOf = (metric: object | undefined): MetricSource & { readonly current?: MetricValue } =>
@@ -15,17 +15,16 @@ const amountOf = ({ averageUtilization, averageValue, value = averageValue }: Me
 const textOf = ({ averageUtilization, averageValue, value = averageValue }: MetricValue = {}): string =>
   averageUtilization === undefined ? (value ?? '') : `${averageUtilization}%`;
 
-export function reasonOf(
+function metricReasonOf(
   hpa: Autoscaler,
   { replicas, complaints, leading, metrics, isUnmeasured }: Decision,
   current: number,
 ): Reason {
   const { target, name, metric = { name } } = sourceOf(hpa.spec.metrics?.[leading?.index ?? 0]);
-  if (replicas === undefined)
+  if (replicas === undefined || leading === undefined)
     return listReason('metrics', hpa, [{ name: metric.name ?? '', value: textOf(target) }], [], {
       params: { message: complaints[0]?.message ?? '', ...(isUnmeasured && { stage: 'unmeasured' }) },
     });
-  if (leading === undefined) return amountReason('bounds', hpa, replicas, current);
   const reading = sourceOf(metrics?.[leading.index]).current;
   return amountReason(
     replicas === current ? 'usage.hold' : 'usage',
@@ -43,4 +42,11 @@ export function reasonOf(
       },
     },
   );
+}
+
+export function reasonOf(hpa: Autoscaler, decision: Decision, current: number): Reason {
+  const { replicas = current, leading } = decision;
+  if (current === 0) return amountReason('disabled', hpa, minimumOf(hpa), current);
+  if (leading === undefined && replicas !== current) return amountReason('bounds', hpa, replicas, current);
+  return metricReasonOf(hpa, decision, current);
 }
