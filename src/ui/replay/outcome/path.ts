@@ -4,6 +4,7 @@ import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { countOf, type Fact, fact, valuesOf } from '../../../protocol/cited-text.ts';
+import { isAutoscalerTrouble } from './autoscaler.ts';
 import { causesFirst } from './causal-order.ts';
 import { allOf, type Cited, type Evidence, observed, observedAll } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
@@ -458,7 +459,7 @@ function withStopOnNode(stages: readonly Stage[], pod: Trouble): readonly Stage[
 }
 
 const stopNoteOf = ({ name }: Trouble, t: Translate): Partial<Stage> =>
-  name === 'unadmitted' || name === 'unbound' || name === 'unmeasured'
+  name === 'unadmitted' || name === 'unbound' || isAutoscalerTrouble(name)
     ? { note: t(`replay.outcome.does.${name}`) }
     : {};
 

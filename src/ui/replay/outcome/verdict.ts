@@ -25,6 +25,7 @@ import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Command } from '../command/command.ts';
 import type { Named } from '../parts/texts.ts';
 import { titleOf } from '../parts/title.ts';
+import { AUTOSCALER_TROUBLES, autoscalerTroubleOf } from './autoscaler.ts';
 import { type Cause, causeOf, eventsOf } from './cause.ts';
 import type { Culprit } from '../parts/culprit.ts';
 import { type Fact, factsOf } from './facts.ts';
@@ -92,7 +93,7 @@ const TROUBLES = {
   unschedulable: 'waiting',
   unready: 'waiting',
   finalizer: 'waiting',
-  unmeasured: 'waiting',
+  ...AUTOSCALER_TROUBLES,
   pending: 'waiting',
   unpropagated: 'waiting',
   propagating: 'ongoing',
@@ -145,16 +146,14 @@ const isUnserved = ({ key, object }: KeyedObject, { index }: Snapshot): boolean 
   (object as Ingress).status?.loadBalancer?.ingress === undefined &&
   index.list('ingressclasses.networking.k8s.io').length === 0;
 
-function waitOf(
-  { key, object: { kind } }: KeyedObject,
-  word: string,
-  { cluster: { trace, us } }: Result,
-): Trouble['name'] {
+function waitOf(entry: KeyedObject, word: string, { cluster }: Result): Trouble['name'] {
+  const { kind } = entry.object;
+  const { trace, us } = cluster;
   if (kind === 'Service') return 'external';
-  if (kind === 'HorizontalPodAutoscaler' && word.startsWith('FailedGet')) return 'unmeasured';
+  if (kind === 'HorizontalPodAutoscaler') return autoscalerTroubleOf(entry, word, cluster) ?? 'pending';
   if (!WORKLOAD.test(kind)) return 'pending';
   if (!isKarmadaControlPlane(trace, us)) return 'ongoing';
-  return isPropagated(trace, key, us) ? 'propagating' : 'unpropagated';
+  return isPropagated(trace, entry.key, us) ? 'propagating' : 'unpropagated';
 }
 
 function troubleNameOf(entry: KeyedObject, result: Result): Trouble['name'] | undefined {
