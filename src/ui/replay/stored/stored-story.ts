@@ -3,6 +3,7 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import { lazy } from '../../../base/lazy.ts';
 import { lookupTable } from '../../../base/lookup.ts';
 import { isolates } from '../../../kube/api/network-policy.ts';
+import { jsonEqual } from '../../../kube/json/value.ts';
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
@@ -16,12 +17,14 @@ import { diagnosisAt } from '../../narration/diagnosis-at.ts';
 import type { ReplayStep } from '../../narration/story-step.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import type { Episode } from '../../story/episode.ts';
+import { reasonsOf } from '../../story/motions/reasons.ts';
 import { verbOf } from '../../story/motions/sender.ts';
 import { issuesToken } from '../../story/motions/write-caption.ts';
 import type { DrawnStep, StageStep } from '../../story/stage-step.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
 import { statusText } from '../../trace/api-requests/status-text.ts';
 import type { Command } from '../command/command.ts';
+import { eventsOf } from '../outcome/cause.ts';
 import { verdictOfStory } from '../outcome/outcome-step.ts';
 import { pathOf, times } from '../outcome/path.ts';
 import { verdictBox } from '../outcome/pieces.ts';
@@ -72,7 +75,16 @@ const isInert = (write: Write, scene: Scene): boolean =>
     (!write.after && !isOnNode(write)) ||
     /^(?:label|annotation)$/.test(topicOf(write, scene) ?? ''));
 
-function viewOf(scene: Scene, command: Command): View {
+/** A component has recorded a decision or an Event about a record, even if it has not changed it. */
+function hasReaction({ writes, cluster }: Scene, episode: Episode): boolean {
+  const decided = new Set(reasonsOf(episode).map(({ reason }) => reason.subject));
+  const before = clusterAt(episode.trace, episode.action.atUs);
+  return writes.some(
+    ({ key, object }) => decided.has(key) || !jsonEqual(eventsOf(object, cluster), eventsOf(object, before)),
+  );
+}
+
+function viewOf(scene: Scene, command: Command, episode: Episode): View {
   const { writes, cluster, t } = scene;
   const calls = command.exchanges.flatMap((exchange) => (exchange.kind === 'write' ? exchange.calls : []));
   const [verb = '', other] = new Set(writes.map(({ request }) => verbOf(request)));
@@ -84,6 +96,7 @@ function viewOf(scene: Scene, command: Command): View {
   const isWatched = writes.some(
     (write) =>
       (write.object.kind === 'Namespace' && !write.before) ||
+      (write.object.kind === 'HorizontalPodAutoscaler' && write.after !== undefined) ||
       (hasPolicies && /^(?:Pod|Namespace)$/.test(write.object.kind) && labelChangesOf(write).length > 0) ||
       /^(?:ingress|policy|custom)$/.test(topicOf(write, scene) ?? ''),
   );
@@ -94,13 +107,14 @@ function viewOf(scene: Scene, command: Command): View {
   const [first, ...rest] = writes as Writes;
   const evidence = observed(first.request, ...rest.map(({ request }) => request));
   const response = calls.findLast(({ request }) => evidence.events.includes(request.id))?.response;
+  const isIgnored = isUntouched && !isWatched && !hasReaction(scene, episode);
   return {
     ...scene,
     command,
     request: { verb: times(other ? 'write' : verb, evidence.events.length), evidence },
     response: response && { verb: statusText(response.verb), evidence: observed(response) },
     cards: [...groups.values()].map((group) => cardOf(group, scene)),
-    absence: t(isUntouched && !isWatched ? 'replay.stored.noReaction' : 'replay.stored.noPods'),
+    absence: t(isIgnored ? 'replay.stored.noReaction' : 'replay.stored.noPods'),
   };
 }
 
@@ -256,7 +270,11 @@ export function storedStory(episode: Episode, command: Command, t: Translate): S
   const result = { cluster: scene.cluster, writes: all as Writes, command, hasWholeNames: true, t };
   const verdict = verdictOf(result);
   if (verdict.refusal || (verdict.trouble && verdict.trouble.name !== 'unserved')) return undefined;
-  const [view, traffic, words] = [viewOf(scene, command), trafficEndingOf(scene), writeCaptionOf(scene)];
+  const [view, traffic, words] = [
+    viewOf(scene, command, episode),
+    trafficEndingOf(scene),
+    writeCaptionOf(scene),
+  ];
   // A token Secret has its token only at the end.
   const issued = netWritesOf(all.filter((write) => write.isOwn || issuesToken(write)));
   const links = linksEndingOf({ ...view, writes: issued });
