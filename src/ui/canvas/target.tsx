@@ -13,6 +13,8 @@ import { useIsCaptionFocus, useIsHighlighted } from './input/use-part.ts';
 import { mapElementOf } from '../cluster-model/components/map-element.ts';
 import css from './stage.module.css';
 
+const LISTED_HEIGHT_MAX = 32;
+
 interface TargetProps {
   readonly box: Rect;
   readonly radius?: number;
@@ -43,6 +45,12 @@ function useRing(isSelected: boolean, isCited: boolean): Readonly<Record<'isEcho
       clickedCitationOf(state.selection)?.shape !== undefined,
   );
   return { isEcho, hasRing: isCited || (isOpen && isSelected && !isEcho) };
+}
+
+/** Records in a list are only a few pixels apart, so their outlines stay on their own borders. */
+function outlineOf(box: Rect, radius: number, isRecord: boolean, hasRing: boolean) {
+  if (isRecord && box.height <= LISTED_HEIGHT_MAX) return { ...inflate(box, hasRing ? 0.5 : -0.5), rx: 3 };
+  return { ...inflate(box, hasRing ? 2.75 : 1), rx: radius + 1 };
 }
 
 export function Target({
@@ -94,7 +102,7 @@ export function Target({
     >
       <title>{label}</title>
       {children}
-      <rect {...inflate(box, hasRing ? 2.75 : 1)} rx={radius + 1} className={css.outline} />
+      <rect {...outlineOf(box, radius, isRecord, hasRing)} className={css.outline} />
     </g>
   );
 }
