@@ -13,6 +13,7 @@ import { FrameView } from '../frame-view.tsx';
 import type { ClusterFrame } from '../../pictures/cluster/layout/cluster-layout.ts';
 import { drawMessageTrails } from '../../pictures/cluster/messages/message-trails.ts';
 import { drawRequestPath, type PathLeg } from '../../pictures/cluster/messages/request-trails.ts';
+import { narrowLaneLabels } from './narrow-lane-labels.ts';
 import { reachingDot } from './reach-dots.ts';
 
 interface TrailsProps {
@@ -33,7 +34,10 @@ function RequestTrails({ path, drawn }: { readonly path: readonly PathLeg[]; rea
   const frame = useMemo(() => {
     const { wires, labels } = drawRequestPath(drawn, path, sentCount);
     const hops = path.map(({ hop }) => hop);
-    return { labels, wires: wires.map((wire) => reachingDot(wire, hops, drawn.frame.items)) };
+    return {
+      labels: drawn.routes.hasWideLane ? labels : narrowLaneLabels(drawn, path, wires),
+      wires: wires.map((wire) => reachingDot(wire, hops, drawn.frame.items)),
+    };
   }, [drawn, path, sentCount]);
   return (
     <g data-trails={frame.wires.length}>
