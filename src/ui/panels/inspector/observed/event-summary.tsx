@@ -9,6 +9,7 @@ import { useSession } from '../../../session/hooks.ts';
 import { usePartNames } from '../../../session/use-part-names.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { requestPathOf } from '../../../trace/traffic/request-path.ts';
+import { shortName } from '../../../widgets/objects/short-name.ts';
 import { PlainBody } from '../body-view.tsx';
 import { EventIcon } from '../event-icon.tsx';
 import { EvidenceLink, Fact, Facts } from '../page-parts.tsx';
@@ -24,6 +25,8 @@ import { useDetailRows, useEventBody } from './raw-view.tsx';
 import { replicationAround } from './replication.ts';
 import { useReading } from './use-reading.ts';
 import { isWatchEvent, mainEffectsOf, writeBehind } from './why.ts';
+
+const NAME_LETTERS_MAX = 16;
 
 /** A watch with a selector reports a change as ADDED or DELETED if the object begins or ceases to match. */
 function SelectorNote({ hop: { verb, to, subject } }: { readonly hop: HopEvent }) {
@@ -83,7 +86,8 @@ function Effects({ event }: { readonly event: TraceEvent }) {
   const sentenceOf = (effect: TraceEvent): string => {
     if (effect.kind === 'phase' && effect.chart === 'pod-worker') {
       const code = `captions.pod-${effect.to.split('.').at(-1)}.what`;
-      if (t.has(code)) return t.say({ code, params: { object: nameInKey(effect.subject) } });
+      if (t.has(code))
+        return t.say({ code, params: { object: shortName(nameInKey(effect.subject), NAME_LETTERS_MAX) } });
     }
     return t.say(describeEvent(effect, { ...names, has: t.has }));
   };
@@ -94,7 +98,7 @@ function Effects({ event }: { readonly event: TraceEvent }) {
         {effects.map((effect) => (
           <li key={effect.id}>
             <EventIcon event={effect} kindOf={names.kindOf} />
-            <EvidenceLink to={observed(effect)}>{sentenceOf(effect)}</EvidenceLink>
+            <EvidenceLink to={observed(effect)}>{sentenceOf(effect).replace(/[.。]$/, '')}</EvidenceLink>
             <span>+{formatDuration(Math.max(0, effect.atUs - event.atUs))}</span>
           </li>
         ))}

@@ -29,7 +29,7 @@ function noteOf(hop: HopEvent, t: Translate): string {
   return wire === 'raft' ? label.replace(/^term \d+ ?/, '') : subjectOfHop(hop);
 }
 
-const UNBROKEN_LETTERS_MAX = 15;
+const UNBROKEN_LETTERS_MAX = 16;
 
 const PartCell = ({ name }: { readonly name: string }) => (
   <td data-short={name.length <= UNBROKEN_LETTERS_MAX}>{name}</td>

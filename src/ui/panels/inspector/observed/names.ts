@@ -4,7 +4,9 @@ import type { TraceEvent } from '../../../../protocol/trace.ts';
 import { nameInKey, resourceInKey } from '../../../narration/event-text.ts';
 import type { PartNames } from '../../../narration/part-names.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { shortName } from '../../../widgets/objects/short-name.ts';
 
+const POD_LETTERS_MAX = 16;
 const REPLICATED = new Set(['kube-apiserver', 'kube-scheduler', 'kube-controller-manager']);
 
 /** The pictures draw the replicas of a control plane component as one. */
@@ -16,7 +18,7 @@ export const componentNames = ({ nameOf, kindOf }: PartNames): PartNames => ({
 /** `apiserver/cp-2`, but `scheduler`, of which only one works. A container's program is called by its Pod. */
 export function shortPartOf(part: PartId, { nameOf, kindOf }: PartNames): string {
   const kind = kindOf(part);
-  if (kind === 'process') return nameOf(part);
+  if (kind === 'process') return shortName(nameOf(part), POD_LETTERS_MAX);
   return (REPLICATED.has(kind) && kind !== 'kube-apiserver' ? kind : part).replace(/^kube-(?!proxy)/, '');
 }
 

@@ -146,7 +146,7 @@ function DnatRow({ passage: { kernel, to, newTo } }: { readonly passage: RuleTra
         {t('evidence.packet.dnat', { node: nameInKey(kernel) })}
       </span>{' '}
       <code>
-        {to} → <b>{newTo}</b>
+        <span>{to}</span> → <b>{newTo}</b>
       </code>
     </p>
   );
@@ -262,17 +262,19 @@ export function PacketPath({ hop, path }: PacketProps) {
   usePathInPicture(drawn);
   const asked = new Set<string>(path.stops.map(({ part }) => kindOf(part)));
   const [, dnat] = [...passageOf].find(([one]) => one?.exchange === hop.exchange && one.id <= hop.id) ?? [];
-  const facts = <PacketFacts {...{ hop, path }} />;
+  const facts = (
+    <Facts>
+      {dnat && !opensOrCloses(hop) ? (
+        <DnatWhy passage={dnat} isOutbound={isOutbound} />
+      ) : (
+        <WhyFact event={hop} />
+      )}
+      <PacketFacts {...{ hop, path }} />
+    </Facts>
+  );
   return (
     <>
-      <Facts>
-        {dnat && !opensOrCloses(hop) ? (
-          <DnatWhy passage={dnat} isOutbound={isOutbound} />
-        ) : (
-          <WhyFact event={hop} />
-        )}
-        {!isPathFirst && facts}
-      </Facts>
+      {!isPathFirst && facts}
       <section
         className={css.waterfall}
         data-packets
@@ -297,7 +299,7 @@ export function PacketPath({ hop, path }: PacketProps) {
           );
         })}
       </section>
-      {isPathFirst && <Facts>{facts}</Facts>}
+      {isPathFirst && facts}
       <OpenRows
         rows={[
           ...passages.map((passage) => ({

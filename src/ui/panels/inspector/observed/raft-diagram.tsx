@@ -232,7 +232,7 @@ export function RaftDiagram({ replication, originUs }: RaftDiagramProps) {
         )}
         <div className={css.scale} style={{ left: percent(x(startUs)), right: percent(1 - x(endUs)) }}>
           <span>{formatDuration(startUs - originUs)}</span>
-          <span>{t('evidence.raft.scale')}</span>
+          <span>{t(originUs === startUs ? 'evidence.raft.scale.own' : 'evidence.raft.scale')}</span>
           <span>{formatDuration(endUs - originUs)}</span>
         </div>
       </div>

@@ -16,6 +16,7 @@ import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { shortName } from '../../../widgets/objects/short-name.ts';
 import { effectLines } from '../cause-chain.ts';
 import { requestOfWrite } from '../versions/writes.ts';
+import { replicationAround } from './replication.ts';
 
 /** How far apart kube-apiservers may learn of one write. */
 const SKEW_IN_US = 50_000;
@@ -60,12 +61,19 @@ function proposalOf(trace: TraceWindow, event: TraceEvent): HopEvent | undefined
     .findLast((hop) => subjectOf(hop) === event.subject);
 }
 
+/** A follower that was busy starts its fsync with the cause of an earlier message. This finds the append that brought the entry. */
+function appendOf(trace: TraceWindow, event: TraceEvent): HopEvent | undefined {
+  if (event.kind !== 'phase') return undefined;
+  return replicationAround(trace, event)?.members.find(({ fsync }) => fsync?.id === event.id)?.append;
+}
+
 /** Undefined for a root, and if the cause has left the trace. */
 export function whyOf(trace: TraceWindow, event: TraceEvent): TraceEvent | undefined {
   const write = writeBehind(trace, event);
   const request =
     (write && requestOfWrite(trace, write)) ??
     proposalOf(trace, event) ??
+    appendOf(trace, event) ??
     (event.kind === 'hop' && event.role === 'answer' ? trace.hopById(event.exchange) : undefined);
   if (request !== undefined) return request;
   let cause = trace.eventById(event.cause);
@@ -98,6 +106,11 @@ export function describeWhy(
     const isOfPod = isBinding && event.subject === cause.subject;
     return { code: isOfPod ? 'evidence.why.unbound' : `evidence.why.${cause.verb}`, params };
   }
+  if (cause === appendOf(trace, event))
+    return {
+      code: 'evidence.why.append',
+      params: { ...params, index: replicationAround(trace, event)?.index ?? 0 },
+    };
   if (cause.role === 'request') return { code: 'evidence.why.request', params };
   const request = cause.role === 'answer' ? trace.hopById(cause.exchange) : undefined;
   if (request === undefined && isOnNetwork(cause))

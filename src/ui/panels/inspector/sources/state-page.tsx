@@ -95,6 +95,9 @@ function PluginScores({ decision }: { readonly decision: Decision }) {
   if (best === undefined) return null;
   return (
     <table className={own.plugins}>
+      <caption>
+        {t(nodes[1]?.total === best.total ? 'evidence.state.plugins.tied' : 'evidence.state.plugins.about')}
+      </caption>
       <thead>
         <tr>
           <th scope="col">{t('evidence.state.plugins')}</th>
@@ -118,6 +121,14 @@ function PluginScores({ decision }: { readonly decision: Decision }) {
           );
         })}
       </tbody>
+      <tfoot>
+        <tr>
+          <th scope="row">{t('evidence.state.total')}</th>
+          {nodes.map(({ name, total }) => (
+            <td key={name}>{total}</td>
+          ))}
+        </tr>
+      </tfoot>
     </table>
   );
 }
