@@ -42,8 +42,8 @@ function watchNotes(
 
 function gateNotes(id: StageId, facts: RequestFacts, t: Translate): readonly string[] {
   if (id === 'authentication') return [t(`evidence.note.${facts.credential}`)];
-  if (id === 'admission')
-    return [t('evidence.note.changes', { n: facts.mutations.length + (facts.defaults?.length ?? 0) })];
+  // Defaults are set earlier, while the body is decoded.
+  if (id === 'admission') return [t('evidence.note.changes', { n: facts.mutations.length })];
   const { verb, resource, subresource } = facts.attributes;
   const what = [resource, subresource].filter(Boolean).join('/');
   return [...(what === '' ? [] : [t('evidence.note.may', { verb, what })]), t('evidence.note.allowed')];
