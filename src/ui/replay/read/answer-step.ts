@@ -30,7 +30,7 @@ import { listContents } from './list.ts';
 import { hasError, isCutOff, isDecoded, nodeOf, originOf, type Reading, sheetsOf } from './reading.ts';
 import { countOfRecords, ENCODED, isUnhealthy } from './records.ts';
 import { requestLabelOf } from './request-step.ts';
-import { kindsOf } from './sources.ts';
+import { callsOf, kindsOf } from './sources.ts';
 
 const CONTENTS = { list: listContents, kinds: kindsContents, record: reportContents, report: reportContents };
 const OPEN_NODES_MAX = 3;
@@ -164,8 +164,8 @@ export function answerDrawing(read: Reading): Drawing {
     'fetched',
   );
   const isSectioned = terminal.lines.some(({ key }) => key?.startsWith(SECTION));
-  const asked = form === 'list' ? read.focus.calls : calls;
-  const { verb, evidence } = requestLabelOf(asked);
+  const asked = form === 'list' ? read.focus.calls : callsOf(read.sources);
+  const { verb, evidence } = requestLabelOf(asked.length > 1 ? calls : asked);
   const answer: Answer = {
     cluster,
     terminal: {

@@ -100,7 +100,7 @@ const CASES: readonly Case[] = [
   {
     line: 'kubectl describe svc web',
     what: 'read.combined',
-    asks: /etcd\nService\nweb\nEvent[^]*EndpointSlice\nweb-[^]*1\nread ×2\n2\nlist$/m,
+    asks: /etcd\nService\nweb\nEvent[^]*EndpointSlice\nweb-[^]*1\nread ×3\n2\nlist$/m,
     shows: /EndpointSlice[^]*Endpoints: +10\./,
   },
   { line: 'kubectl get secret login -o yaml', what: 'read.document', shows: /password: •••••/ },

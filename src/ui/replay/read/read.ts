@@ -24,7 +24,7 @@ import {
   readingOf,
 } from './reading.ts';
 import { unsetFieldOf } from './printed-fields.ts';
-import { countOfRecords } from './records.ts';
+import { countOfRecords, fieldsAt } from './records.ts';
 import { requestShot } from './request-step.ts';
 import {
   askedVariablesOf,
@@ -59,6 +59,13 @@ const namesakeOf = ({ focus: { elsewhere, missing } }: Reading) =>
 
 const unsetOf = ({ focus: { returned }, search }: Reading): string =>
   (returned.length === 1 && returned[0] && unsetFieldOf(returned[0].object, search)) || '';
+
+/** A record that is computed for the request has no known fields. */
+function pickedOf({ focus, selection }: Reading): Named<'what'> {
+  const isUnset = ({ object }: ReadRecord) =>
+    object.apiVersion !== '' && fieldsAt(object, selection).length === 0;
+  return focus.returned.every(isUnset) ? 'read.pickedUnset' : 'read.picked';
+}
 
 const missingOf = ({ sources }: Reading): readonly Fact[] =>
   sources.flatMap((source) => source.missing.map((name) => fact(name, citeMissing(name, source))));
@@ -133,7 +140,7 @@ function whatOf(read: Reading): Named<'what'> {
       [rows > 0 && unknownRowsOf(read).length === 0, 'read.someRows'],
       [isPiped, 'read.piped'],
       [isWhole, 'read.document'],
-      [read.selection.length === 1, 'read.picked'],
+      [read.selection.length === 1, pickedOf(read)],
     ],
     'read.fields',
   );

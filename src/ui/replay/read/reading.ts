@@ -310,11 +310,13 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
     return text ? { ...line, stamp: { text, tone } } : line;
   });
   const terminal = terminalOf(exchange, command, stamped, t);
+  const shownCalls = callsOf(sources);
   const form = history ? 'list' : revision > 0 && sources.length === 1 ? 'record' : formOf(exchange, sources);
   return {
     client: citedClientOf(exchange, command),
     command: terminal.command,
-    calls: callsOf(sources),
+    // A count includes the requests that have no card, such as kubectl's check of the namespace after a 404.
+    calls: shownCalls.length > 1 ? (exchange.calls as Calls) : shownCalls,
     sources: form === 'report' ? coloured(withClaimUsers(sources), cluster) : sources,
     origin: originOf(sources[0]),
     cluster,

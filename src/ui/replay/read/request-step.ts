@@ -1,5 +1,4 @@
 /** A read's first click: what is asked, the gates, and where kube-apiserver gets the answer. */
-import { groupBy } from '../../../base/collections/group-by.ts';
 import { countOf, fact } from '../../../protocol/cited-text.ts';
 import { type Calls, citeEtcdRequests, citeRequests } from '../command/call-evidence.ts';
 import { type Cited, type Evidence, stateOf } from '../../../protocol/evidence.ts';
@@ -27,7 +26,7 @@ import {
 import { gateBox, GATES } from '../../shapes/control-plane/apiserver.ts';
 import type { Drawing, Sketch } from '../../shapes/sketch.ts';
 import { trailLabel, verbLabel } from '../../shapes/trail-label.ts';
-import { resourceKeyOf } from '../../cluster-model/messages/calls.ts';
+import type { Call } from '../../cluster-model/messages/calls.ts';
 import { firstOf } from '../parts/first-of.ts';
 import { countedSheetsBox, drawPlaces, foldedNodesWidthOf, INSET } from '../parts/places.ts';
 import type { Shot } from '../parts/shot.ts';
@@ -51,17 +50,11 @@ const RESOURCES_MAX = 5;
 const GATE_SIZE_IN_EM = 1.15;
 const TUBE_WIDTH = 16;
 
-/** A client may read the same thing twice, or list it to find its name. That counts once. */
+/** Every request counts, even one that repeats an earlier one. */
 export function requestLabelOf(calls: Calls): Cited & { readonly verb: string } {
-  const verbs = [...new Set(calls.map(({ attributes }) => attributes.verb))];
-  const [first, ...rest] = [...groupBy(calls, resourceKeyOf).values()].flatMap((own) => {
-    const named = own.filter(({ attributes }) => attributes.name !== '');
-    const byName = new Map(named.map((call) => [call.attributes.name, call]));
-    return byName.size > 0 ? [...byName.values()] : own.slice(-1);
-  });
-  const verb = verbs.length > 1 ? 'read' : calls[0].attributes.verb;
-  if (first === undefined || rest.length === 0) return { verb, evidence: citeRequests(calls) };
-  return { verb: `${verb} ×${rest.length + 1}`, evidence: citeRequests([first, ...rest]) };
+  const verbs = new Set(calls.map(({ attributes }) => attributes.verb));
+  const verb = verbs.size > 1 ? 'read' : calls[0].attributes.verb;
+  return { verb: calls.length > 1 ? `${verb} ×${calls.length}` : verb, evidence: citeRequests(calls) };
 }
 
 /** The names that the requests ask for, without a prefix that was tried first. A watch names its object in a field selector. */
@@ -192,9 +185,21 @@ function splitOf({ sources, origin }: ReadRequest): Readonly<Record<'direct' | '
   return { direct: from('direct'), cached: from('cached') };
 }
 
+/** The same for each request, because a client may list a kind and then get its objects by name. */
+function splitCallsOf(read: ReadRequest): Readonly<Record<'direct' | 'cached', readonly Call[]>> {
+  const { direct, cached } = splitOf(read);
+  const sources = [...direct, ...cached];
+  const calls = sources.flatMap((source) => source.calls);
+  const fromCache = sources
+    .filter(isCached)
+    .flatMap((source) => source.calls)
+    .filter(({ attributes }) => read.origin === 'watched' || attributes.verb !== 'get');
+  return { direct: calls.filter((call) => !fromCache.includes(call)), cached: fromCache };
+}
+
 /** Reads by name and Events turn up to etcd, and other lists down to the cache. They are numbered in the order of their requests. */
 function drawBothTrails(sketch: Sketch, read: ReadRequest, turn: Point): void {
-  const { direct, cached } = splitOf(read);
+  const { direct, cached } = splitCallsOf(read);
   const [start, end] = [rightOf(sketch.rectOf('client')), sketch.rectOf('apiserver').x];
   const ways = [
     ['storage', direct, -1, bottomOf(sketch.rectOf('etcd'))],
@@ -202,13 +207,13 @@ function drawBothTrails(sketch: Sketch, read: ReadRequest, turn: Point): void {
   ] as const;
   for (const [id, own, side, goal] of ways) {
     const y = turn.y + side * 7;
-    const [first, ...rest] = own.map(({ calls }) => calls[0]);
+    const [first, ...rest] = own;
     if (first === undefined) continue;
     sketch.trail(id, [point(start, y), point(turn.x, y), point(turn.x, goal)], {
       ...requestLabelOf([first, ...rest]),
       colour: REQUEST_COLOUR,
       at: point((start + end) / 2 - 3, y + side * (sketch.scale.label + 2)),
-      index: Number(!own.includes(read.sources[0])),
+      index: Number(!own.includes(read.sources[0].calls[0])),
       count: 2,
     });
   }
@@ -227,14 +232,14 @@ function storageEvidenceOf(read: ReadRequest): Evidence | undefined {
 /** The request passes two gates, and turns off before the third. */
 function drawTrails(sketch: Sketch, read: ReadRequest, verb: string): void {
   const { scale, isNarrow } = sketch;
-  const { direct, cached } = splitOf(read);
+  const { cached } = splitOf(read);
   const [client, server] = [sketch.rectOf('client'), sketch.rectOf('apiserver')];
   const { y } = centreOf(sketch.rectOf('place:authentication'));
   const turn = point(
     (rightOf(sketch.rectOf('station:authorization')) + sketch.rectOf('station:admission').x) / 2,
     y,
   );
-  if (!isNarrow && direct.length * cached.length > 0) {
+  if (!isNarrow && cached.length > 0 && splitCallsOf(read).direct.length > 0) {
     drawBothTrails(sketch, read, turn);
     return;
   }
