@@ -74,7 +74,19 @@ function removalMotions(
 const awaitsBalancer = (service: Service | undefined): boolean =>
   service?.spec.type === 'LoadBalancer' && !service.status?.loadBalancer?.ingress?.length;
 
-export function proxyMotions(trace: TraceWindow, slice: Write, untilUs: number): readonly Motion[] {
+/** Undefined unless it is open on every node. */
+function nodePortOf(service: KubeObject): number | undefined {
+  const { ports = [], externalTrafficPolicy } = specOf(service);
+  return externalTrafficPolicy === 'Local' ? undefined : ports[0]?.nodePort;
+}
+
+/** `openPort` is the node port that accepted connections before the command. */
+export function proxyMotions(
+  trace: TraceWindow,
+  slice: Write,
+  untilUs: number,
+  openPort?: number,
+): readonly Motion[] {
   const synced = syncsAfter(trace, slice, untilUs);
   const to = readyAddressesOf(slice.after);
   if (synced.length === 0 || to.length === 0) return [];
@@ -83,8 +95,8 @@ export function proxyMotions(trace: TraceWindow, slice: Write, untilUs: number):
   const key = `services/${namespace}/${ownerReferences?.[0]?.name}`;
   const service = trace.objectAt(key, atUs)?.object as KubeObject | undefined;
   if (service === undefined) return [];
-  const { clusterIP = '', ports = [], externalTrafficPolicy } = specOf(service);
-  const nodePort = externalTrafficPolicy === 'Local' ? undefined : ports[0]?.nodePort;
+  const { clusterIP = '' } = specOf(service);
+  const nodePort = nodePortOf(service);
   const show = (cluster: Snapshot): Shot => ({
     chapter: 'service',
     ...caption('proxy', 'proxy', {
@@ -103,6 +115,7 @@ export function proxyMotions(trace: TraceWindow, slice: Write, untilUs: number):
   const rules: Motion = { atUs, writes: [], nodeWork: workOf('rules', service, slice.object, synced), show };
   if (nodePort === undefined) return [rules];
   const isPending = awaitsBalancer(trace.objectAt(key, untilUs)?.object as Service | undefined);
+  const what = nodePort === openPort ? 'nodePort.kept' : 'nodePort';
   return [
     rules,
     {
@@ -110,7 +123,7 @@ export function proxyMotions(trace: TraceWindow, slice: Write, untilUs: number):
       nodeWork: workOf(isPending ? 'pendingBalancer' : 'nodePort', service, slice.object, synced),
       show: (cluster) => ({
         ...show(cluster),
-        ...caption('nodePort', isPending ? 'nodePort.pending' : 'nodePort', {
+        ...caption(what, isPending ? 'nodePort.pending' : 'nodePort', {
           nodePort: fact(nodePort, stored(key, service)),
         }),
       }),
@@ -136,7 +149,9 @@ export function serviceMotions(
   const slice = slices.findLast(({ after }) => readyAddressesOf(after).length > 0) ?? slices.at(-1);
   const service = slice && serviceOf(slice);
   if (!slice || !service || specOf(service.object).clusterIP === 'None') return [];
-  if (service.after) return proxyMotions(trace, slice, untilUs);
+  const hadEndpoints = readyAddressesOf(slices.find(({ key }) => key === slice.key)?.before).length > 0;
+  const openPort = service.before && hadEndpoints ? nodePortOf(service.before) : undefined;
+  if (service.after) return proxyMotions(trace, slice, untilUs, openPort);
   return writes.some(({ object }) => object.kind === 'Pod')
     ? []
     : removalMotions(trace, service, slice, untilUs);

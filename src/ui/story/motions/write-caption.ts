@@ -13,7 +13,7 @@ import { hasGivenUp } from './retries.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
-import { publishesUnready } from '../poses/endpoints-reason.ts';
+import { publishesUnready, usesTerminating } from '../poses/endpoints-reason.ts';
 import { areMany } from '../poses/records.ts';
 import { isTokenSecret } from '../poses/summaries.ts';
 import type { Writes } from '../writes/causal-groups.ts';
@@ -393,6 +393,12 @@ function unschedulableWording(write: Write, cluster: Snapshot): Wording {
   return ['schedule', 'unschedulable', claim ? 'unschedulable.claim' : 'unschedulable.missing', params];
 }
 
+function endpointsReason(writes: Writes, cluster: Snapshot): Why {
+  const services = writes.flatMap(({ object }) => cluster.ownerOf(object)?.object ?? []);
+  if (services.some((service) => specOf(service).publishNotReadyAddresses)) return 'endpoints.published';
+  return services.some((service) => usesTerminating(service, cluster)) ? 'endpoints.fallback' : 'endpoints';
+}
+
 function endpointsWording(writes: Writes, cluster: Snapshot): Wording {
   if (writes.some(({ object }) => publishesUnready(cluster.ownerOf(object)?.object, cluster)))
     return ['service', 'endpoints.published', 'endpoints.published'];
@@ -402,9 +408,10 @@ function endpointsWording(writes: Writes, cluster: Snapshot): Wording {
   const isSelected = accountOf(writes[0]) === 'endpointslice-controller';
   const owners = new Set(writes.flatMap(({ object }) => cluster.ownerOf(object)?.key ?? []));
   const services = countOf([...owners].map((key) => cluster.evidenceOf(key)));
+  const why = isSelected ? endpointsReason(writes, cluster) : 'endpoints.manual';
   if (isSelected && services.value > 1 && ready.value > 1)
-    return ['service', 'endpoints.total', 'endpoints', { ready, services }];
-  return ['service', 'endpoints', isSelected ? 'endpoints' : 'endpoints.manual', { ready }];
+    return ['service', 'endpoints.total', why, { ready, services }];
+  return ['service', 'endpoints', why, { ready }];
 }
 
 function failWording(write: Write): Wording {

@@ -7,14 +7,34 @@ import type { Entry, Reason } from '../../../protocol/reason.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { endpointsOf, specOf } from './fields.ts';
 
+const TERMINATING = 'Terminating';
 const PUBLISHED: Entry = { name: 'publishNotReadyAddresses', value: 'true' };
 
 function entryOf(pod: Pod): Entry {
   const { name = '', deletionTimestamp } = pod.metadata;
-  if (deletionTimestamp) return { name, value: 'Terminating', mark: 'waiting' };
+  if (deletionTimestamp) return { name, value: TERMINATING, mark: 'waiting' };
   return isPodReady(pod)
     ? { name, value: 'Ready', mark: 'match' }
     : { name, value: 'NotReady', mark: 'waiting' };
+}
+
+/** The listed Pods that are being deleted. They may still be Ready, although their endpoints are not. */
+export const terminatingCountOf = ({ rule, saw }: Reason): number =>
+  rule === 'endpoints' && typeof saw !== 'number'
+    ? saw.first.filter(({ value }) => value === TERMINATING).length
+    : 0;
+
+/** Whether kube-proxy sends a Service's connections to terminating Pods, for lack of a ready endpoint. */
+export function usesTerminating(service: KubeObject, cluster: Snapshot): boolean {
+  const conditions = cluster
+    .dependentsOf(service)
+    .flatMap((slice) => endpointsOf(slice.object))
+    .map((endpoint) => endpoint.conditions ?? {});
+  return (
+    specOf(service).clusterIP !== 'None' &&
+    conditions.every(({ ready }) => ready === false) &&
+    conditions.some(({ serving, terminating }) => terminating && serving !== false)
+  );
 }
 
 /** Whether a Service has a ready endpoint for a Pod that is not Ready. */

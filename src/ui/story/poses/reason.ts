@@ -16,6 +16,7 @@ import zhCN from '../../kit/i18n/zh-CN/reason.json';
 import type { Operand, ReasonView } from '../../shapes/poses/reason-pose.ts';
 import { registerCaptions } from '../texts.ts';
 import { sharedPrefixOf } from '../../shapes/records/record.ts';
+import { terminatingCountOf } from './endpoints-reason.ts';
 import { shortImage, shortLabels } from './names.ts';
 
 registerCaptions(en, zhCN);
@@ -111,6 +112,7 @@ export function prefixOf(reason: Reason): string {
   if (rule === 'endpoints' && matchesOf(saw) < countOf(saw))
     return `reason.endpoints.${matchesOf(saw) > 0 ? 'mixed' : 'unready'}`;
   const hasSurplus = (rule === 'ordinals' || rule === 'pods') && countOf(saw) >= countOf(wanted);
+  if (params['policy'] === 'Parallel' && !hasSurplus) return 'reason.ordinals.parallel';
   return `reason.${rule}${hasSurplus ? '.surplus' : ''}`;
 }
 
@@ -229,11 +231,13 @@ export function reasonView(
   t: Translate,
   parts: readonly Part[] = [],
 ): ReasonView {
-  const params = paramsOf(reason);
+  const terminating = terminatingCountOf(reason);
+  const params = { ...paramsOf(reason), terminating };
   const say = (part: string) => {
     const code = [
       ...(parts.length > 1 ? [`reason.${reason.rule}.joint`] : []),
       ...(reason.subject.startsWith('jobs.batch/') ? [`reason.${reason.rule}.job`] : []),
+      ...(terminating > 0 ? [`${prefixOf(reason)}.terminating`] : []),
       prefixOf(reason),
       `reason.${reason.rule}`,
     ]

@@ -307,7 +307,9 @@ function ordinalsReason({ set, pods }: Sync, rule: 'ordinals' | 'order'): ListRe
       ? readinessEntry(pod)
       : { name: pod.metadata.name ?? '', mark: 'miss' },
   );
-  return listReason(rule, set, { first, count: replicas }, { ...saw, count: existing.length });
+  const isParallel = rule === 'ordinals' && set.spec.podManagementPolicy === 'Parallel';
+  const details = isParallel ? { params: { policy: 'Parallel' } } : undefined;
+  return listReason(rule, set, { first, count: replicas }, { ...saw, count: existing.length }, details);
 }
 
 function reasonsOf(sync: Sync, steps: readonly Batch[], active: number): Pick<Plan, 'reason' | 'wait'> {
