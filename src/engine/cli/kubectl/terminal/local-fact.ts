@@ -26,13 +26,13 @@ const CLIENT_STATE = [`${HOME}/.cache`, `${HOME}/.config`, '/tmp/kubectl-edit-']
 
 type CallFact = Omit<LocalFact, 'files'>;
 
-/** Long runs of base64 are keys, certificates or tokens. */
+/** Long runs of base64 may be keys or tokens. They are left out, without suggesting that the file masks them. */
 function excerptOf(text: string): readonly string[] {
   const isManifest = /^[ "]*apiVersion"?:/m.test(text) && !/current-context|kind"?: *"?Config\b/.test(text);
   return (isManifest ? text.trimEnd().split('\n', LINES_MAX) : []).map((line) =>
     line
       .slice(0, 2 * LETTERS_MAX)
-      .replace(/(?:eyJ|[A-Za-z\d+/]{40})[\w+/.=-]*/g, '***')
+      .replace(/(?:eyJ|[A-Za-z\d+/]{40})[\w+/.=-]*/g, '…')
       .slice(0, LETTERS_MAX),
   );
 }
