@@ -13,6 +13,13 @@ export type ConnectionFailure =
   | 'handshake'
   | 'silent';
 
+/** The first of a client's kubeconfig files, if none of them exists. */
+export interface MissingConfig {
+  readonly path: string;
+  /** `$KUBECONFIG` names it. */
+  readonly isFromVariable: boolean;
+}
+
 /** The part of a stored object because of which a client stops. */
 export type CheckedField = 'revisions' | 'revision' | 'containerPort' | 'port' | 'containers' | 'paused';
 
@@ -38,10 +45,20 @@ export type ProgramResult =
     }
   | { readonly kind: 'missing-field'; readonly name: string }
   /** `address` is empty if the error names none. */
-  | { readonly kind: 'no-connection'; readonly failure: ConnectionFailure; readonly address: string }
+  | {
+      readonly kind: 'no-connection';
+      readonly failure: ConnectionFailure;
+      readonly address: string;
+      readonly missingConfig?: MissingConfig;
+    }
   /** `not-found` is a 404 that the program reports. `unfinished` is a rollout that it does not wait for. */
   | { readonly kind: 'not-found' | 'missing-release' | 'unfinished' }
-  | { readonly kind: 'missing-file'; readonly path: string; readonly isChart?: true }
+  | {
+      readonly kind: 'missing-file';
+      readonly path: string;
+      readonly isChart?: true;
+      readonly isKubeconfig?: true;
+    }
   | { readonly kind: 'bad-manifest'; readonly path: string; readonly line?: number }
   /** A kubeconfig's entry, or a Helm repository. */
   | { readonly kind: 'missing-entry' | 'missing-repository'; readonly name: string }

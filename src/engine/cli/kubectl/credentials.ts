@@ -8,12 +8,13 @@ import { CLUSTER_CA } from '../../../kube/api/cluster-ca.ts';
 import { isOtherKey, privateKeyIn } from '../../../kube/api/private-key.ts';
 import { parseCertificate, signingKeyOfCa, verifyCertificate } from '../../../kube/api/x509.ts';
 import { withoutLogin } from '../../../protocol/local-fact.ts';
+import type { ProgramResult } from '../../../protocol/program-call.ts';
 import { absolute, parentOf } from '../../os/files/paths.ts';
 import { connectionErrorOf } from '../../os/kubeconfig-file.ts';
 import { adminCredentialsAt } from './admin-kubeconfig.ts';
 import { type CommandLine, valueOfFlag } from './command-line.ts';
 import { withRequestFields } from './impersonation.ts';
-import { fieldOf } from './kubeconfig.ts';
+import { fieldOf, globalFlagOf } from './kubeconfig.ts';
 import { readLocalFile } from './local-files.ts';
 import { missingFile, raise } from './results.ts';
 import { fail, printNotice } from './script.ts';
@@ -104,11 +105,21 @@ function tlsError(shell: Shell, cluster: KubeconfigEntry | undefined): string | 
       );
 }
 
+/** The result of a client that has no server, and falls back to this address. */
+export function noConfigResult({ words, environment }: Shell, address: string): ProgramResult {
+  const { files } = environment.source;
+  const result = { kind: 'no-connection', failure: 'noConfig', address } as const;
+  if (files[0] === undefined || files.some(({ config }) => config !== undefined)) return result;
+  const hasVariable = (environment.variables['KUBECONFIG'] ?? '') !== '';
+  const isFromVariable = hasVariable && globalFlagOf(words, 'kubeconfig') === '';
+  return { ...result, missingConfig: { path: files[0].path, isFromVariable } };
+}
+
 function serverError(shell: Shell, cluster: KubeconfigEntry | undefined): string | undefined {
   const server = fieldOf(cluster, 'server');
   if (server === '') {
     const address = 'localhost:8080';
-    return raise({ kind: 'no-connection', failure: 'noConfig', address }, refused(address));
+    return raise(noConfigResult(shell, address), refused(address));
   }
   const error = connectionErrorOf(server, shell.environment.access.addresses);
   if (error === undefined) return tlsError(shell, cluster);

@@ -30,9 +30,11 @@ const CHART_PARTS = {
   'charts/': 'charts',
 } as const;
 
+const isAbsolute = (path: string): boolean => /^[/~]/.test(path);
+
 function partsOf(path: string, cwd: string): readonly string[] {
   const parts: string[] = [];
-  for (const part of (/^[/~]/.test(path) ? path.replace(/^~/, HOME) : `${cwd}/${path}`).split('/'))
+  for (const part of (isAbsolute(path) ? path.replace(/^~/, HOME) : `${cwd}/${path}`).split('/'))
     if (part === '..') parts.pop();
     else if (part !== '' && part !== '.') parts.push(part);
   return parts;
@@ -45,7 +47,7 @@ function typedPathOf({ typed }: Run, path: string, cwd: string): string {
 }
 
 export const missingFileView: ViewFinder = ({ command, run, error, t }) => {
-  const { path = '', isChart } = resultOf(run, 'missing-file') ?? {};
+  const { path = '', isChart = false, isKubeconfig = false } = resultOf(run, 'missing-file') ?? {};
   if (path === '' || error === '' || run.caller === 'ssh') return undefined;
   const { atUs } = command.exit ?? command.prompt;
   const { cwd, files } = shellStateAt(command, atUs);
@@ -67,10 +69,18 @@ export const missingFileView: ViewFinder = ({ command, run, error, t }) => {
   const title = t(folder === `${cwd}/` ? 'replay.local.cwd' : 'replay.local.folder', {
     path: abbreviateHome(folder),
   });
+  const typed = typedPathOf(run, path, cwd);
   return {
     what: 'local.noFile',
-    why: isChart ? 'local.noChartPath' : 'local.noFile',
-    culprit: typedPathOf(run, path, cwd),
+    why: firstOf<View['why']>(
+      [
+        [isChart, 'local.noChartPath'],
+        [isKubeconfig, 'local.noKubeconfigFile'],
+        [isAbsolute(typed), 'local.noAbsolutePath'],
+      ],
+      'local.noFile',
+    ),
+    culprit: typed,
     evidence: stateOf(KUBECTL, atUs),
     draw: (scale, width, height) =>
       filledSheet('folder', title, scale, { width, height }, (inner, room) => {

@@ -1,17 +1,21 @@
 /** A request that gets no response: how far the connection got, and the state of the server. */
 import { type Evidence, observed, observedAll } from '../../../protocol/evidence.ts';
 import { KUBECONFIG } from '../../../protocol/kubeconfig.ts';
-import { type ConnectionFailure, resultsOf } from '../../../protocol/program-call.ts';
+import { type ConnectionFailure, type MissingConfig, resultsOf } from '../../../protocol/program-call.ts';
+import { abbreviateHome } from '../../../protocol/terminal.ts';
 import { APISERVER } from '../../cluster-model/components/topology.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
 import { lerpPoint } from '../../diagram/geometry.ts';
+import { elide } from '../../diagram/measure-text.ts';
 import { wayBetween } from '../../forms/parts/connect.ts';
 import { outcomeMark } from '../../forms/parts/marks.ts';
 import { apiserverPanel } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import {
   bold,
+  centred,
+  code,
   failureMark,
   icon,
   INK,
@@ -24,16 +28,17 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
-import { cueOf, type Drawing } from '../../shapes/sketch.ts';
+import { cueOf, type Drawing, type Sketch } from '../../shapes/sketch.ts';
 import { linesOf } from '../parts/output.ts';
 import { clusterAt, drawPlaces, foldedNodesWidthOf, isDown } from '../parts/places.ts';
 import { answeredAtUs, citedClientOf, type Picture } from '../parts/shot.ts';
 import { clientPanel, commandBox } from '../parts/terminal.ts';
-import { caption } from '../parts/texts.ts';
+import { caption, type Named } from '../parts/texts.ts';
 import { REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
-import { codeLine, documentBox, messageBox, textSizeOf } from './boxes.ts';
+import { codeLine, documentBox, lettersIn, messageBox, textSizeOf } from './boxes.ts';
 
 const PHASES = ['tcp', 'tls', 'http'] as const;
+const ADDRESS_LETTERS_MAX = 21;
 const TURN = { index: 0, count: 1 };
 
 /** The phase of the connection in which each fails. */
@@ -56,6 +61,7 @@ interface Attempt {
   readonly error: string;
   /** The address that the error names, or empty. */
   readonly address: string;
+  readonly missingConfig: MissingConfig | undefined;
   /** What the client has printed about it. */
   readonly report: Evidence;
   /** Its last request. A connection that fails before it has sent one is only in the report. */
@@ -107,6 +113,32 @@ function serverBox(attempt: Attempt, scale: Scale): Box {
   );
 }
 
+/** The server that the kubeconfig names, or the file that is missing. */
+function kubeconfigBox(attempt: Attempt, scale: Scale, width: number): Box {
+  const { t, failure, address, missingConfig } = attempt;
+  const line = { path: 'server', indent: 0, isMarked: isMisaddressed(attempt) };
+  if (missingConfig === undefined) {
+    const text = `server: ${failure === 'noConfig' ? t('replay.sent.missing') : address}`;
+    return documentBox('kubeconfig', [{ ...line, text }], scale, width, 0);
+  }
+  const title = `${missingConfig.isFromVariable ? '$KUBECONFIG' : 'kubeconfig'}: ${t('replay.local.absent')}`;
+  const letters = lettersIn(width - 3 * scale.subject, textSizeOf(scale));
+  const text = elide(abbreviateHome(missingConfig.path), letters);
+  return documentBox(title, [{ ...line, text }], scale, width, 0);
+}
+
+/** Where the arrow ends. A wrong address is a place of its own, of which a small picture shows only the port. */
+function deadEndBox(attempt: Attempt, { scale, area, isNarrow }: Sketch): Box {
+  const mark = outcomeMark(false, scale.subject * 1.4);
+  if (!isMisaddressed(attempt)) return mark;
+  const { address, report } = attempt;
+  const port = /:\d+$/.exec(address)?.[0] ?? '';
+  const text = isNarrow || area.width >= 1000 ? elide(address, ADDRESS_LETTERS_MAX) : port;
+  const paint = surface(tint(TONES.bad, 0.06), { stroke: TONES.bad, isDashed: true, radius: 8 });
+  const options = { gap: 4, padding: scale.gap, paint, evidence: report };
+  return (isNarrow ? row : centred)(options, mark, text !== '' && code(text, scale.label));
+}
+
 const drawingOf =
   (attempt: Attempt): Drawing =>
   (sketch) => {
@@ -114,17 +146,14 @@ const drawingOf =
     const { cluster, t, client, command, failure, error, address, report, request } = attempt;
     const verb = t(FAILURES[failure] === 'http' ? 'replay.sent.request' : 'replay.unanswered.connect');
     const apiserver = serverBox(attempt, scale);
-    const inlet = roomFor(sketch, verb) + scale.subject * (isNarrow ? 1.6 : 3);
+    const deadEnd = deadEndBox(attempt, sketch);
+    const size = isNarrow ? deadEnd.height : deadEnd.width;
+    const gap = isMisaddressed(attempt) && !isNarrow ? scale.subject : 0;
+    const inlet = roomFor(sketch, verb) + size + gap + scale.subject * (isNarrow ? 0.2 : 1.6);
     const width = isNarrow
       ? area.width
       : Math.max(scale.subject * 20, area.width - inlet - foldedNodesWidthOf(sketch) - apiserver.width - 12);
     const inner = width - 2 * scale.padding;
-    const server = {
-      path: 'server',
-      indent: 0,
-      text: `server: ${failure === 'noConfig' ? t('replay.sent.missing') : address}`,
-      isMarked: isMisaddressed(attempt),
-    };
     drawPlaces(sketch, {
       cluster,
       t,
@@ -133,7 +162,7 @@ const drawingOf =
         scale,
         { width },
         commandBox({ name: client, command }, scale, inner),
-        address !== '' && { ...documentBox('kubeconfig', [server], scale, inner, 0), evidence: report },
+        address !== '' && { ...kubeconfigBox(attempt, scale, inner), evidence: report },
         { ...phasesBox(attempt, scale), evidence: report },
         error !== '' && messageBox({ lead: '', reason: error }, scale, inner, scale.subject * 6),
       ),
@@ -141,8 +170,7 @@ const drawingOf =
       inlet,
     });
     const [from, to] = wayBetween(sketch.rectOf('client'), sketch.rectOf('apiserver'));
-    const size = scale.subject * 1.4;
-    const before = (distance: number) => lerpPoint(to, from, distance / (inlet + 6));
+    const before = (distance: number) => lerpPoint(to, from, (distance + gap) / (inlet + 6));
     sketch.trail('request', [from, before(size + 10)], {
       ...TURN,
       verb,
@@ -150,14 +178,23 @@ const drawingOf =
       colour: REQUEST_COLOUR,
       at: lerpPoint(from, before(size + 20), 0.5),
     });
-    sketch.label('failure', { ...outcomeMark(false, size), cue: cueOf(TURN) }, before(size / 2 + 9));
+    sketch.label('failure', { ...deadEnd, cue: cueOf(TURN) }, before(size / 2 + 9));
   };
+
+function whyOf({ failure, missingConfig }: Attempt): Named<'why'> {
+  if (missingConfig === undefined) return `unanswered.${failure}`;
+  return missingConfig.isFromVariable ? 'unanswered.noListedFile' : 'unanswered.noConfigFile';
+}
 
 export const unansweredPicture: Picture = (exchange, command, t) => {
   const atUs = answeredAtUs(exchange, command);
   const error = linesOf(exchange.output).findLast(({ isError }) => isError)?.text ?? '';
   const client = citedClientOf(exchange, command);
-  const { failure = 'silent', address = '' } = resultsOf(exchange.run, 'no-connection').at(-1) ?? {};
+  const {
+    failure = 'silent',
+    address = '',
+    missingConfig,
+  } = resultsOf(exchange.run, 'no-connection').at(-1) ?? {};
   const report = observed(command.prompt, ...exchange.output);
   const attempt = {
     cluster: clusterAt(command.trace, atUs),
@@ -167,9 +204,12 @@ export const unansweredPicture: Picture = (exchange, command, t) => {
     failure,
     error,
     address,
+    missingConfig,
     report,
     request: observedAll([exchange.calls.at(-1)?.request]) ?? report,
   };
   const name = `unanswered.${failure}` as const;
-  return [{ atUs, chapter: 'request', ...caption(name, name, { client }), draw: drawingOf(attempt) }];
+  return [
+    { atUs, chapter: 'request', ...caption(name, whyOf(attempt), { client }), draw: drawingOf(attempt) },
+  ];
 };

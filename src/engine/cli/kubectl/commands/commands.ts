@@ -9,7 +9,7 @@ import { impersonating } from '../impersonation.ts';
 import { contextOf } from '../kubeconfig.ts';
 import { dryRunOf, formatOf, withTemplateFile } from '../output.ts';
 import { withRequestTimeout } from '../request-timeout.ts';
-import { missingFile, raise, report } from '../results.ts';
+import { raise, report } from '../results.ts';
 import { fail, print, printNotice } from '../script.ts';
 import type { KubeconfigContext, Script, Shell } from '../types.ts';
 import { withValidNamespace } from '../valid-namespace.ts';
@@ -316,7 +316,10 @@ function kubeconfigError(line: CommandLine, { environment }: Shell, context: Con
   if (source.error !== undefined) return `error: ${source.error}`;
   if (context !== undefined || line.command.name.startsWith('config ')) return undefined;
   if (file !== '' && source.files[0]?.config === undefined)
-    return missingFile(file, `error: stat ${file}: no such file or directory`);
+    return raise(
+      { kind: 'missing-file', path: file, isKubeconfig: true },
+      `error: stat ${file}: no such file or directory`,
+    );
   if (named !== '')
     return raise(
       { kind: 'missing-entry', name: named },

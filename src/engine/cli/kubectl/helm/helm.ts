@@ -6,7 +6,7 @@ import { HELM_NOTE } from '../../../../protocol/helm.ts';
 import { withoutLogin } from '../../../../protocol/local-fact.ts';
 import type { ProgramUpdate } from '../../../../protocol/program-call.ts';
 import { parseCommand } from '../command-line.ts';
-import { authenticated } from '../credentials.ts';
+import { authenticated, noConfigResult } from '../credentials.ts';
 import { impersonating, withRequestFields } from '../impersonation.ts';
 import { SERVER, serverOf } from '../kubeconfig.ts';
 import { extraArgument, missingArgument, raise, report, withResults } from '../results.ts';
@@ -68,7 +68,7 @@ function* drive(
       if ('ask' in step.value && server === undefined)
         throw new HelmError(
           raise(
-            { kind: 'no-connection', failure: 'noConfig', address: '127.0.0.1:8080' },
+            noConfigResult(shell, '127.0.0.1:8080'),
             'kubernetes cluster unreachable: Get "http://localhost:8080/version": dial tcp 127.0.0.1:8080: connect: connection refused',
           ),
         );
