@@ -42,6 +42,8 @@ import {
 import { failureShot, routeShots, type Stream } from './route-shots.ts';
 import { drawStage, type Rooms, roomsOf } from './stage.ts';
 
+const SECTIONS_TO_RUNTIME = 3;
+
 interface Forward {
   readonly local: string;
   readonly remote: string;
@@ -160,7 +162,8 @@ export function forwardShots(stream: Stream): readonly Shot[] {
           {
             ...legsOf(t('replay.stream.tunnel'), false, local !== '' && t('replay.stream.accepted')),
             localPort: local,
-            sections: relaySectionsOf(stream, atUs),
+            // The Pod's port is dialed only when a client connects.
+            sections: relaySectionsOf(stream, atUs).slice(0, SECTIONS_TO_RUNTIME),
           },
         ),
     },
