@@ -161,18 +161,20 @@ function writeHop(writes: readonly Write[], slot: number, result: Result): Hop {
   // A kubelet's request is a Pod's second DELETE, which must not look like the first.
   const isRemoval = records.every((one) => isKubelet(one) && isDeletion(one));
   const effects = new Set(distinct(writes.toReversed()).map(({ effect }) => effect));
-  const count = emptiesNamespace(records) ? 0 : records.length;
+  const isCounted = !emptiesNamespace(records);
+  const requests = records.map((record) => requestOf(record, result));
+  const name = other ? 'write' : isRemoval ? result.t('replay.outcome.remove') : verb;
   const colour = records.every(({ before }) => before === undefined)
     ? colourOf(records, result)
     : (EFFECT_COLOURS.find(([effect]) => effects.has(effect))?.[1] ?? 'var(--now)');
   return {
     kind: 'write',
     index: 0,
-    verb: times(other ? 'write' : isRemoval ? result.t('replay.outcome.remove') : verb, count),
+    verb: isCounted ? times(name, records.length) : name,
     colour,
     slot,
     writes,
-    messages: records.map((record) => requestOf(record, result)),
+    messages: isCounted ? requests : [...new Set(requests)],
   };
 }
 

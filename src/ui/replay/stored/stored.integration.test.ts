@@ -293,7 +293,12 @@ const CASES: readonly Case[] = [
     /minAvailable 1/,
     /Pod ×2.*Eviction/,
   ],
-  ['kubectl apply -f crd.yaml', 'create definition', /\/apis\/a.io\/v1\/namespaces\/\*\/teas/, /No Tea exists/],
+  [
+    'kubectl apply -f crd.yaml',
+    'create definition',
+    /\/apis\/a.io\/v1\/namespaces\/\*\/teas/,
+    /No Tea exists/,
+  ],
   ['kubectl apply -f tea.yaml', 'create unwatched custom', /toppings lemon, mint/, /teas.a.io.*defines Tea/],
   ['kubectl label tea sencha hot=yes', 'labels label', /hot=yes added/, /hot=yes/],
   [

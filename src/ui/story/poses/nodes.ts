@@ -9,6 +9,7 @@ import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { lastHop } from '../../trace/hop-search.ts';
 import { type Evidence, inferred, observed, stored } from '../../../protocol/evidence.ts';
+import type { EventId } from '../../../protocol/ids.ts';
 import { EPOCH_SECONDS } from '../../../protocol/epoch.ts';
 import { taintText } from '../../../scheduling/nodes.ts';
 import { shortTaintKey } from '../../cluster-model/objects/field-changes.ts';
@@ -130,12 +131,12 @@ const REPORTED_WITHIN_IN_SECONDS = 600;
 const STARTING_CALLS = new Set(['RunPodSandbox', 'PullImage', 'StartContainer']);
 const STOPPING_CALLS = new Set(['StopContainer', 'StopPodSandbox']);
 
-/** A report follows the kubelet's calls. A watch event comes before them, so they are still an inference. */
-function actionEvidenceOf({ key, state }: PodView, trail: Trail, cluster: Snapshot): Evidence {
+/** The kubelet's call for a Pod, or else the trail's own message. */
+function actionMessageOf({ key, state }: PodView, trail: Trail, cluster: Snapshot): EventId {
   const { trace, us } = cluster;
   const hop = trail.hops.map((id) => trace.hopById(id)).findLast((one) => one?.subject === key);
-  const message = observed(hop ?? trail.hops[0]);
-  if (trail.kind === 'watch') return inferred('next-step', [message]);
+  const message = hop?.id ?? trail.hops[0];
+  if (trail.kind === 'watch') return message;
   const calls = state === 'off' || state === 'terminating' ? STOPPING_CALLS : STARTING_CALLS;
   const call = lastHop(
     trace,
@@ -149,7 +150,18 @@ function actionEvidenceOf({ key, state }: PodView, trail: Trail, cluster: Snapsh
   const created = trace
     .objectHistory(key)
     .find(({ object }) => (object as KubeObject | null)?.metadata.uid === uid);
-  return call && call.atUs >= (created?.atUs ?? 0) ? observed(call) : message;
+  return call && call.atUs >= (created?.atUs ?? 0) ? call.id : message;
+}
+
+/** A report follows the kubelet's calls. A watch event comes before them, so they are still an inference. */
+function actionEvidenceOf(pod: PodView, pods: readonly PodView[], trail: Trail, cluster: Snapshot): Evidence {
+  const own = actionMessageOf(pod, trail, cluster);
+  if (trail.kind === 'watch') return inferred('next-step', [observed(own)]);
+  // One arrow points at all the Pods that are in the same state.
+  const others = pods
+    .filter((one) => one !== pod && one.role === 'subject' && one.state === pod.state)
+    .map((one) => actionMessageOf(one, trail, cluster));
+  return observed(own, ...others);
 }
 
 /** Nothing is claimed about a Pod that has ended by itself, or that was running and is reported as not Ready. */
@@ -162,7 +174,7 @@ function actionOn(
   const pod = pods.find(({ containers, inside }) => containers && inside?.kind !== 'copies');
   if (pod?.containers === undefined || trail === undefined) return undefined;
   const { key, state, containers } = pod;
-  const action = (text: string) => ({ text, evidence: actionEvidenceOf(pod, trail, cluster) });
+  const action = (text: string) => ({ text, evidence: actionEvidenceOf(pod, pods, trail, cluster) });
   const isIdle = !pod.inside && containers.every((one) => one.state === 'starting');
   if (isIdle && cluster.get(key)?.metadata.deletionTimestamp) return action(t('scene.kubelet.cleanup'));
   const hasEnded = state !== 'off' && isPodTerminal(cluster.get(key) as Pod);
