@@ -209,8 +209,8 @@ export type CaseKind = keyof typeof KINDS;
 export const CASE_KINDS = Object.keys(KINDS) as readonly CaseKind[];
 
 const WEIGHTED = CASE_KINDS.flatMap((kind) => Array.from({ length: KINDS[kind][0] }, () => kind));
-export const USUAL_PRESET = 'standard+dns+fast-metrics';
-const PRESETS = [USUAL_PRESET, 'ha+standbys+dns'];
+
+const PRESETS = ['standard+dns+fast-metrics', 'ha+standbys+dns'];
 
 export function randomCase(seed: number): RandomCase {
   const random = new WordStream(Int32Array.from(streamSeed(seed, 'audit')), 0);
