@@ -92,6 +92,8 @@ test('under a sub-path, the manual navigates and searches in both languages, wit
     await expectAccessible(page, 'a guide on a phone');
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
     await page.getByRole('button', { name: '菜单' }).click();
+    // Its contrast is lower while it fades in.
+    await expect(page.locator('.VPNavScreen')).toHaveCSS('opacity', '1');
     await expectAccessible(page, 'the menu on a phone');
     await headerLink('练习场').click();
     await expect(page.getByRole('radio', { name: /Playground|练习场/ })).toBeChecked();
