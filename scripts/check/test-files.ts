@@ -28,7 +28,6 @@ export const QUICK_PATHS: readonly string[] = [
   'tests/integration/cluster/transcripts.',
   'tests/integration/session/branch-book.',
   'tests/integration/session/whole-session.',
-  'tests/pins/forms.',
   'tests/pins/inventory.',
   'tests/pins/live.',
   'tests/vectors/',
