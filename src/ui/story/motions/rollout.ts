@@ -73,6 +73,12 @@ class OpenChanges {
   }
 }
 
+const isNewPod = ({ effect, object }: Write): boolean => effect === 'create' && object.kind === 'Pod';
+
+/** etcd may apply a creation and a deletion in one batch, and then the two Pods are never active together. */
+const byInstant = (a: Write, b: Write): number =>
+  a.event.atUs - b.event.atUs || Number(isNewPod(a)) - Number(isNewPod(b));
+
 /**
  * The next scaling can overtake the Pods of this one, and one sync may carry out two. So a Pod joins the round that asked
  * for it, unless it would then be drawn beside a Pod that was already terminating.
@@ -82,7 +88,7 @@ function roundsOf(writes: readonly Write[]): readonly Round[] {
   const open = new OpenChanges();
   const roundOfObject = new Map<string | undefined, number>();
   let lastDeletion = -1;
-  for (const write of writes) {
+  for (const write of writes.toSorted(byInstant)) {
     const { effect, object } = write;
     const turn = turnOf(write);
     const own = roundOfObject.get(object.metadata.uid);
