@@ -178,8 +178,13 @@ function observedFlows(site: Site, call: Call, stage: Stage, us: number): readon
   if (to !== 'apiserver' || fate === 'lost') return hopFlows(hopOf(site, call, stage, us), { verb, fate });
   const own = stage.records.filter((key) => name === 'heartbeat' || stage.written?.includes(key) !== false);
   const keys = from === 'peers' ? [leaseKeyOf(site.peers[0] ?? '')] : own;
+  // A slow etcd may store a heartbeat that arrived before the action, which shows nothing about its effect.
+  const isStale = ({ dueAtUs }: HopEvent) => name === 'heartbeat' && dueAtUs < site.action.atUs;
   const writes = writesOf(site, keys, us, stage.uids).filter(
-    (write) => WRITES[name]?.includes(write.verb) === true && isSentBy(site, from, write.request),
+    (write) =>
+      WRITES[name]?.includes(write.verb) === true &&
+      isSentBy(site, from, write.request) &&
+      !isStale(write.request),
   );
   return writeFlows(writes, keys, site.t).map((flow) => ({ ...flow, fate }));
 }
