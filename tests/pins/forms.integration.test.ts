@@ -1,4 +1,4 @@
-/** The quick sample of the lessons' pins: one step of each form. */
+/** Every form has a pin: this compares one step of each. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readLessonFolder } from '../../scripts/build/lesson-files.ts';
