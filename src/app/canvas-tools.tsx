@@ -5,7 +5,6 @@ import { useText } from '../ui/kit/i18n.ts';
 import { Slot } from '../ui/kit/slot.tsx';
 import { ANY_TARGET } from '../ui/session/any-target.ts';
 import { usePermits, useSession, useSessionState } from '../ui/session/hooks.ts';
-import { ReplayLatestButton } from './replay-bar.tsx';
 import css from './stage.module.css';
 import { hasSampleApps } from './first-page/sample-apps-file.ts';
 
@@ -17,7 +16,6 @@ export function CanvasTools() {
   const offersEmpty = useSessionState((state) => hasSampleApps(state) && state.replay === null);
   return (
     <div className={css.tools}>
-      <ReplayLatestButton />
       {offersEmpty && (
         <Button look="quiet" icon={Eraser} title={t('shell.empty.hint')} onClick={() => void session.reset()}>
           {t('shell.empty')}

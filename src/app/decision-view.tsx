@@ -23,7 +23,7 @@ export function DecisionView({ pod, loading, earlyGuess = '' }: DecisionViewProp
   useEffect(() => session.onView((command) => command === 'leave' && setShowsDetails(false)), [session]);
 
   // The scene's steps would replace those of a lesson.
-  const hasOwnSteps = useSessionState((state) => state.place.kind === 'lesson' && state.replay === null);
+  const hasOwnSteps = useSessionState((state) => state.place.kind === 'lesson');
   if (hasOwnSteps) return <DecisionDetails pod={pod} />;
   return showsDetails ? (
     <DecisionDetails pod={pod} onScene={() => setShowsDetails(false)} />

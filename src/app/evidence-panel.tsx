@@ -45,7 +45,7 @@ function useCloseWithStep(): void {
       cited?.isOfStep === true &&
       storyStepAt(session.storySteps, us)?.atUs !== storyStepAt(session.storySteps, cited.atUs)?.atUs,
   );
-  const isLive = useSessionState(({ pace }) => pace === 'live' && cited?.isOfStep === true);
+  const isLive = useSessionState((state) => state.isLive && cited?.isOfStep === true);
   useEffect(() => {
     if (hasLeft || isLive) session.select(null);
   }, [session, hasLeft, isLive]);

@@ -27,7 +27,6 @@ import { prefetchRun } from '../ui/session/prefetch-run.ts';
 import { Page } from './shell.tsx';
 import { ADDONS } from '../ui/addons/addons.ts';
 import { registerAddons } from '../ui/widgets/addon-registry.ts';
-import { gestureHosts } from '../ui/session/gesture-host.ts';
 import { listenForSnapshots } from './listen-for-snapshots.ts';
 
 /** In development `?sample` shows a fixed story without an engine. */
@@ -44,8 +43,7 @@ async function choosePort(): Promise<EnginePort> {
 
 /** Nothing that may be slow stands before the first picture: not the storage, not the reader's language. */
 function boot(engine: EnginePort): void {
-  const saved = readPreferences();
-  const { playgroundDepth: _playgroundDepth, ...preferences } = saved;
+  const preferences = readPreferences();
   document.documentElement.dataset['theme'] = preferences.theme;
   document.documentElement.lang = preferences.locale;
   void loadCatalog(preferences.locale).catch(() => undefined);
@@ -62,12 +60,10 @@ function boot(engine: EnginePort): void {
       isMainSession: true,
     },
   });
-  gestureHosts.set(session, {
-    loadReplay: async () => (await import('../ui/panels/transport/start-replay.ts')).startReplay,
-  });
   // Before the history, which replaces the address.
   const moment = readMomentFromUrl();
-  setUpPlaces(session, followPreferences(session, saved));
+  followPreferences(session, preferences);
+  setUpPlaces(session);
   listenForSnapshots(session);
   followHistory(session);
   startEngineInTurn(session);

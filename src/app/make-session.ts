@@ -1,5 +1,6 @@
 import { DEFAULT_WORLD } from '../protocol/default-world.ts';
 import type { EnginePort } from '../ui/session/engine-port.ts';
+import { provideStoryReader } from '../ui/session/player/load-chapter.ts';
 import type { SessionOptions } from '../ui/session/session-options.ts';
 import type { Session } from '../ui/session/session.ts';
 import { openWatchedSession } from '../ui/session/watched-session.ts';
@@ -11,6 +12,9 @@ declare global {
     __orrery?: Session;
   }
 }
+
+// For every session of the page.
+provideStoryReader(async () => (await import('../ui/replay/story-reader.ts')).loadStoryReader());
 
 type Wanted = Pick<SessionOptions, 'journal' | 'settings' | 'usesSnapshots' | 'draftScope'> &
   Partial<Pick<SessionOptions, 'preset'>>;

@@ -1,4 +1,4 @@
-/** Decides what a place with a cluster shows, for its depth and view. */
+/** Decides what a place with a cluster shows, for its view. */
 import { isComponent } from '../ui/session/inspection.ts';
 import { clickedCitationOf } from '../ui/session/citation.ts';
 import { isArchitectureAlone, tourOf, viewOf } from '../ui/session/canvas.ts';
@@ -13,8 +13,6 @@ export interface PageLayout {
   /** Only the map, the terminal and the presenter's player. */
   readonly isPresentation: boolean;
   readonly isComparison: boolean;
-  /** The small map with the request list beside it. */
-  readonly isWire: boolean;
   readonly caption: CaptionLook | null;
   readonly hasTransport: boolean;
   /** A lesson's questions and feedback are in the caption band. */
@@ -42,7 +40,6 @@ export interface LayoutInput {
 const BESIDE_EDITOR: PageLayout = {
   isPresentation: false,
   isComparison: false,
-  isWire: false,
   caption: null,
   hasTransport: false,
   hasBandCallout: false,
@@ -60,7 +57,7 @@ export function pageLayoutOf(state: SessionState, input: LayoutInput): PageLayou
   // Until the place is ready, only a terminal whose commands will run there is shown.
   const takesInput = state.place.kind === 'playground' || state.place.kind === 'what-if';
   const terminal = takesInput ? {} : { panels: null, hasPrompt: false, isBeside: false };
-  return { ...layout, ...terminal, isWire: false, caption: null, hasTransport: false, side: null };
+  return { ...layout, ...terminal, caption: null, hasTransport: false, side: null };
 }
 
 function usualLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
@@ -70,15 +67,13 @@ function usualLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
   const isOpen = arePanelsOpen(state);
   const hasStoryLayout = permits(state, 'story') || isPresentation;
   const isBeside = isBesideTerminal(state, input);
-  const isWire = isAtTraceDepth(state) && !isDrawer && !isBeside;
-  const hasCaption = !isComparison && needsCaption(state, isWire);
+  const hasCaption = !isComparison && needsCaption(state);
   const isStory = isPresentation || (hasStoryLayout && isStoryShown(state));
   const side = isComparison ? null : sideOf(state, input);
   const caption = hasCaption ? captionOf(state, isStory && !isOpen) : null;
   return {
     isPresentation,
     isComparison,
-    isWire,
     caption,
     hasTransport: hasTransportOf(state, isStory, input.isPhone && hasCaption, {
       isBeside,
@@ -99,8 +94,6 @@ function panelsOf(state: SessionState, hidesTabs: boolean): PageLayout['panels']
   return hidesTabs || showsPrompt(state) ? null : 'collapsed';
 }
 
-const isAtTraceDepth = (state: SessionState): boolean => state.depth === 3 && viewOf(state) === 'cluster';
-
 /** The terminal keeps its side in every view. One that needs the whole width only folds it. */
 const isBesideTerminal = (state: SessionState, { isNarrow }: LayoutInput): boolean =>
   !isNarrow && !permits(state, 'story') && !isPresentationLayout(state);
@@ -110,13 +103,10 @@ const hasBandCalloutOf = (state: SessionState, input: LayoutInput, caption: Capt
   !input.isNarrow &&
   (isPresentationLayout(state) || caption === 'story');
 
-const needsCaption = (state: SessionState, isWire: boolean): boolean =>
-  state.replay !== null || !(isWire || isArchitectureAlone(state) || isPresentationLayout(state));
+const needsCaption = (state: SessionState): boolean =>
+  !isPresentationLayout(state) && (state.replay !== null || !isArchitectureAlone(state));
 
-const isStoryShown = (state: SessionState): boolean =>
-  state.compare === null &&
-  (state.depth === 1 || state.canvas.kind === 'decision') &&
-  !isArchitectureAlone(state);
+const isStoryShown = (state: SessionState): boolean => state.compare === null && !isArchitectureAlone(state);
 
 function hasTransportOf(
   state: SessionState,
@@ -124,6 +114,8 @@ function hasTransportOf(
   hasPhoneCaption: boolean,
   { isBeside, isPhone }: { readonly isBeside: boolean; readonly isPhone: boolean },
 ): boolean {
+  // Present has a player of its own size.
+  if (isPresentationLayout(state)) return false;
   // The tour has a progress bar of its own, and its pictures are of past instants.
   if (tourOf(state) !== null && isArchitectureAlone(state)) return false;
   if (isBeside) return true;
@@ -135,7 +127,7 @@ function hasTransportOf(
 function captionOf(state: SessionState, isLarge: boolean): CaptionLook | null {
   if (state.replay !== null) return 'slim';
   if (permits(state, 'story')) return isLarge ? 'story' : 'line';
-  return state.pace === 'live' && state.canvas.kind !== 'decision' ? null : 'slim';
+  return state.isLive && state.canvas.kind !== 'decision' ? null : 'slim';
 }
 
 /** Whether the selection is one for the Evidence panel. Where it is not, a component gets a bar over the canvas. */

@@ -18,11 +18,9 @@ export const defaultPanelWidth = (windowWidthInPx: number): number =>
 export interface PanelContext {
   readonly hasStoryLayout: boolean;
   readonly tab: BottomTab;
-  readonly isWire: boolean;
   readonly isDrawer: boolean;
   readonly hasTransport: boolean;
   readonly isNarrow: boolean;
-  readonly isLargeText: boolean;
   readonly isArchitecture: boolean;
 }
 
@@ -31,11 +29,10 @@ const LIST_TABS: ReadonlySet<BottomTab> = new Set(['terminal', 'terminal-2', 'ev
 
 /** The height of the panels until the user resizes them. It leaves the map enough height to be legible. */
 export function defaultPanelHeight(windowHeightInPx: number, context: PanelContext): number {
-  const { hasStoryLayout, tab, isWire, isDrawer, hasTransport, isNarrow, isLargeText } = context;
+  const { hasStoryLayout, tab, isDrawer, hasTransport, isNarrow } = context;
   const share = (fraction: number) => Math.round(windowHeightInPx * fraction);
-  if (isWire) return share(isLargeText ? 0.24 : 0.38);
   if (isNarrow) return share(!hasStoryLayout || isDrawer ? 0.22 : 0.17);
-  // Below Story depth, Learn has both the caption and the transport.
+  // A comparison in Learn has the transport too.
   const at720 = hasStoryLayout && hasTransport ? 112 : 156;
   const list = Math.round(at720 + Math.max(0, windowHeightInPx - 720) * 0.48);
   const limit = context.isArchitecture

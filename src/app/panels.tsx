@@ -25,7 +25,7 @@ import css from './panels.module.css';
 import { type PanelSize, ResizeHandle } from './resize-handle.tsx';
 import { useIsNarrow, useWindowHeight, useWindowWidth } from './use-page-layout.ts';
 import { usePanelSize } from './use-panel-size.ts';
-import { useFaultsPane, useOptionalTabs, useTraceTab } from './use-panel-tabs.ts';
+import { useFaultsPane, useOptionalTabs } from './use-panel-tabs.ts';
 
 const PreviewOverlay = lazy(async () => ({
   default: (await import('../ui/panels/terminal/prompt/preview.tsx')).PreviewOverlay,
@@ -37,7 +37,7 @@ const PERMANENT_TABS: readonly BottomTab[] = ['terminal', 'manifest', 'browser']
 export function Panels({ layout }: { readonly layout: PageLayout }) {
   const t = useText();
   const isNarrow = useIsNarrow();
-  const { isBeside, isWire, isDrawer } = layout;
+  const { isBeside, isDrawer } = layout;
   const isOpen = layout.panels === 'open';
   const tab = useSessionState((state) => state.bottomTab);
   const hasGestures = useSessionState((state) => permits(state, 'gestures') || state.presenting !== null);
@@ -47,7 +47,6 @@ export function Panels({ layout }: { readonly layout: PageLayout }) {
     permanent: PERMANENT_TABS,
     optional: useOptionalTabs(),
   };
-  useTraceTab(useSessionState((state) => (isBeside ? state.depth === 3 : isWire && permits(state, 'story'))));
   useFaultsPane();
   const section = useScrollToOpened(isOpen, isDrawer);
   // The hooks above also run while the panels are folded, because they may unfold them.
@@ -138,15 +137,7 @@ function useMaximized(isOpen: boolean, tab: BottomTab): readonly [boolean, (isMa
   const isPhone = useIsPhone();
   const isInLesson = useSessionState((state) => state.place.kind === 'lesson');
   const context = useSessionState((state) =>
-    [
-      isOpen,
-      isPhone && tab,
-      state.place.kind,
-      viewOf(state),
-      state.depth,
-      state.pace,
-      openPartOf(state),
-    ].join(),
+    [isOpen, isPhone && tab, state.place.kind, viewOf(state), state.isLive, openPartOf(state)].join(),
   );
   const [chosen, setChosen] = useState<{ context: string; isMaximized: boolean } | null>(null);
   if (chosen !== null && chosen.context !== context) setChosen(null);
@@ -154,19 +145,16 @@ function useMaximized(isOpen: boolean, tab: BottomTab): readonly [boolean, (isMa
   return [chosen?.isMaximized ?? byDefault, (isMaximized) => setChosen({ context, isMaximized })];
 }
 
-function useSizeOf({ isBeside, isWire, isDrawer, hasTransport }: PageLayout, tab: BottomTab): PanelSize {
+function useSizeOf({ isBeside, isDrawer, hasTransport }: PageLayout, tab: BottomTab): PanelSize {
   const isNarrow = useIsNarrow();
   const hasStoryLayout = usePermits('story');
-  const isLargeText = useSessionState((state) => state.textSize === 'large');
   const isArchitecture = useSessionState((state) => viewOf(state) === 'architecture');
   const context = {
     hasStoryLayout,
     tab,
-    isWire,
     isDrawer,
     hasTransport,
     isNarrow,
-    isLargeText,
     isArchitecture,
   };
   const defaults = {
@@ -174,5 +162,5 @@ function useSizeOf({ isBeside, isWire, isDrawer, hasTransport }: PageLayout, tab
     height: defaultPanelHeight(useWindowHeight(), context),
   };
   const axis = isBeside ? 'width' : 'height';
-  return usePanelSize(axis, defaults[axis], !isNarrow && !isWire);
+  return usePanelSize(axis, defaults[axis], !isNarrow);
 }

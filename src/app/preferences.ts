@@ -1,6 +1,4 @@
 import type { Locale } from '../ui/kit/i18n.ts';
-import type { Depth } from '../ui/narration/depth.ts';
-import { isLivePlace, type Place } from '../ui/session/place.ts';
 import type { Session } from '../ui/session/session.ts';
 import type { DisplaySettings, CustomShortcuts, Presenting, SessionState } from '../ui/session/state.ts';
 
@@ -14,17 +12,12 @@ const NAMES = [
   'shortcutsOn',
   'slowMotion',
   'ownKeys',
-  'depth',
-  'playgroundDepth',
   'presenting',
 ] as const;
 
-/** `depth` is the depth of lessons. */
-type Preferences = Pick<SessionState & { readonly playgroundDepth: Depth }, (typeof NAMES)[number]>;
+type Preferences = Pick<SessionState, (typeof NAMES)[number]>;
 
-const isDepth = (value: unknown): value is Depth => value === 1 || value === 2 || value === 3;
-
-/** What the reader chose last time, else what the browser says about theme, language and motion. Who never chose a depth begins with the story. */
+/** What the reader chose last time, else what the browser says about theme, language and motion. */
 export function readPreferences(): Preferences {
   const browser: Preferences = {
     theme: matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark',
@@ -34,15 +27,12 @@ export function readPreferences(): Preferences {
     shortcutsOn: true,
     slowMotion: true,
     ownKeys: {},
-    depth: 1,
-    playgroundDepth: 2,
     presenting: null,
   };
   const saved = { ...read(own), ...read(lent) };
-  const { locale, reducedMotion, playgroundDepth } = saved;
+  const { locale, reducedMotion } = saved;
   return {
     ...displaySettingsOf(saved, browser),
-    playgroundDepth: isDepth(playgroundDepth) ? playgroundDepth : browser.playgroundDepth,
     locale: locale === 'en' || locale === 'zh-CN' ? locale : browser.locale,
     reducedMotion: typeof reducedMotion === 'boolean' ? reducedMotion : browser.reducedMotion,
     shortcutsOn: saved['shortcutsOn'] !== false,
@@ -78,32 +68,21 @@ function presentingOf(saved: unknown, browser: DisplaySettings): Presenting | nu
 }
 
 /** The choices that presenting changes for a while. */
-function displaySettingsOf({ theme, textSize, depth }: Saved, browser: DisplaySettings): DisplaySettings {
+function displaySettingsOf({ theme, textSize }: Saved, browser: DisplaySettings): DisplaySettings {
   return {
     theme: theme === 'dark' || theme === 'light' ? theme : browser.theme,
     textSize: textSize === 'large' ? 'large' : 'normal',
-    depth: isDepth(depth) ? depth : browser.depth,
   };
 }
 
-const depthNameOf = (place: Place) => (isLivePlace(place) ? 'playgroundDepth' : 'depth');
-
-/** Saves what the user chooses from now on. Returns a function that gives their depth for a place. */
-export function followPreferences(session: Session, saved: Preferences): (place: Place) => Depth {
+/** Saves what the user chooses from now on. */
+export function followPreferences(session: Session, saved: Preferences): void {
   let known = saved;
-  session.store.subscribe((state, before) => {
-    // A new place and Present set the depth too, and neither is the user's choice.
-    const isChosen =
-      state.depth !== before.depth &&
-      state.place === before.place &&
-      (state.presenting ?? before.presenting) === null;
-    const { depth, playgroundDepth } = known;
-    const [previous, chosen] = [known, isChosen && { [depthNameOf(state.place)]: state.depth }];
-    known = { ...session.state, depth, playgroundDepth, ...chosen };
-    // A new place updates what Present returns to, and Present must not outlive the tab.
-    writePreferences(known, previous, session.isLending || state.place !== before.place);
+  session.store.subscribe(() => {
+    const previous = known;
+    known = session.state;
+    writePreferences(known, previous, session.isLending);
   });
-  return (place) => known[depthNameOf(place)];
 }
 
 /** What a link asked for (`isLent`) holds for this tab, over reloads too; what the reader chooses, for every later visit. */

@@ -1,13 +1,4 @@
-import {
-  lazy,
-  type MouseEvent,
-  Suspense,
-  useEffect,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react';
+import { lazy, type MouseEvent, Suspense, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 
 import { EvidencePanelState } from '../ui/canvas/evidence/panel-link.ts';
@@ -27,7 +18,7 @@ import { PlaceCover } from '../ui/widgets/place-cover.tsx';
 import { SnapshotQuestionSheet } from '../ui/snapshot/question-sheet.tsx';
 import { useShortcuts } from './palette/shortcut-listener.ts';
 import { TopBar } from '../ui/panels/top-bar/top-bar.tsx';
-import { useTimeAttribute, useSessionState } from '../ui/session/hooks.ts';
+import { useSessionState } from '../ui/session/hooks.ts';
 import { GlossaryTooltip } from '../ui/widgets/glossary/glossary-tooltip.tsx';
 import { Banners } from './banners.tsx';
 import { connectEngine } from './connect.ts';
@@ -50,9 +41,6 @@ import css from './shell.module.css';
 import { Stage } from './stage.tsx';
 import { useHasSelection, useIsNarrow, usePageLayout, useWindowScale } from './use-page-layout.ts';
 
-const RequestList = lazy(async () => ({
-  default: (await import('../ui/panels/trace/request-list.tsx')).RequestList,
-}));
 const CompareView = lazy(async () => ({
   default: (await import('../ui/panels/compare/compare.tsx')).CompareView,
 }));
@@ -171,13 +159,9 @@ function PlainPlace({ firstPage }: { readonly firstPage: Session | null }) {
 function OwnCluster({ layout }: { readonly layout: PageLayout }) {
   const isNarrow = useIsNarrow();
   const isReplaying = useSessionState((state) => state.replay !== null);
-  const { isPresentation, isWire, isBeside, caption, panels, hasBandCallout } = layout;
+  const { isPresentation, isBeside, caption, panels, hasBandCallout } = layout;
   return (
-    <div
-      className={isWire ? `${css.left} ${css.wire}` : css.left}
-      data-beside={isBeside}
-      data-replay={isReplaying}
-    >
+    <div className={css.left} data-beside={isBeside} data-replay={isReplaying}>
       <Picture layout={layout} />
       {layout.hasPrompt && <Prompt />}
       {isPresentation && (
@@ -188,7 +172,7 @@ function OwnCluster({ layout }: { readonly layout: PageLayout }) {
       {(caption !== null || layout.hasTransport) && (
         <SessionPlayer look={caption} hasTransport={layout.hasTransport} hasCallout={hasBandCallout} />
       )}
-      {(panels !== null || layout.hasPrompt) && <Panels key={`${isWire} ${isNarrow}`} layout={layout} />}
+      {(panels !== null || layout.hasPrompt) && <Panels key={String(isNarrow)} layout={layout} />}
     </div>
   );
 }
@@ -216,9 +200,9 @@ function Prompt() {
   );
 }
 
-/** The canvas, with a lesson's card unless it has a place elsewhere, and the request list at Wire depth. */
+/** The canvas, with a lesson's card unless it has a place elsewhere. */
 function CanvasRow({ layout }: { readonly layout: PageLayout }) {
-  const { isWire, isBeside, hasBandCallout } = layout;
+  const { isBeside, hasBandCallout } = layout;
   const isPanelOpen = useIsPanelOpen(layout);
   return (
     <BesideTerminal value={isBeside}>
@@ -229,7 +213,6 @@ function CanvasRow({ layout }: { readonly layout: PageLayout }) {
           </EvidencePanelState>
           {!hasBandCallout && <Slot name="plate" className={css.plate} />}
         </div>
-        {isWire && <Requests />}
         {isPanelOpen && <EvidencePanel />}
       </div>
     </BesideTerminal>
@@ -259,19 +242,4 @@ function useIsPanelOpen({ side }: PageLayout): boolean {
   if (entered.side !== side) setEntered({ side, selection });
   if (side !== 'xray-inspector') return side === 'inspector';
   return hasSelection && selection !== null && entered.side === side && selection !== entered.selection;
-}
-
-function Requests() {
-  const t = useText();
-  const box = useRef<HTMLElement>(null);
-  useTimeAttribute(box);
-  return (
-    <section ref={box} className={css.requests} aria-label={t('shell.requests')}>
-      <ErrorBoundary>
-        <Suspense fallback={<p className={css.loading}>{t('shell.loading')}</p>}>
-          <RequestList />
-        </Suspense>
-      </ErrorBoundary>
-    </section>
-  );
 }

@@ -76,8 +76,7 @@ function switchPlacementOf(state: SessionState, needsRow: boolean): 'row' | 'flo
   if (subjectOf(state) !== null || isPresentationLayout(state)) return 'none';
   if (viewOf(state) === 'architecture') return state.place.kind !== 'lesson' ? 'floating' : 'row';
   if (state.overlay === 'lesson-maker') return 'none';
-  const hasFreeCorner =
-    state.depth !== 3 && state.clusters.length === 0 && state.replay === null && !needsRow;
+  const hasFreeCorner = state.clusters.length === 0 && state.replay === null && !needsRow;
   return viewOf(state) === 'objects' || hasFreeCorner ? 'floating' : 'row';
 }
 
@@ -230,7 +229,7 @@ function ClusterView() {
   const canSendTraffic = usePermits('anyAction') && isFree;
   const hasAllViews = usePermits('allViews');
 
-  const isLive = useSessionState((state) => state.pace === 'live');
+  const isLive = useSessionState((state) => state.isLive);
   return (
     <Suspense fallback={<span hidden aria-busy />}>
       <ClusterPicture />

@@ -70,15 +70,3 @@ export function useFaultsPane(): void {
     if (!hasFaults && session.state.splitTab === 'faults') session.set({ splitTab: null });
   }, [session, hasFaults]);
 }
-
-/** The Trace level of detail opens the Trace tab, and leaving it shows the terminal again. */
-export function useTraceTab(isWanted: boolean): void {
-  const session = useSession();
-  useEffect(() => {
-    if (!isWanted) return;
-    openPanel(session, 'trace');
-    return () => {
-      if (session.state.bottomTab === 'trace') session.set({ bottomTab: 'terminal' });
-    };
-  }, [isWanted, session]);
-}

@@ -1,28 +1,22 @@
-/** The controls at the canvas's top left: the view and, for the Cluster view, its depth. */
+/** The choice of view, at the canvas's top left. */
 import { Network, Server, Workflow } from 'lucide-react';
 import { useLayoutEffect, useRef } from 'react';
 import { useText } from '../ui/kit/i18n.ts';
 import { observeResize } from '../ui/kit/resize.ts';
 import { SegmentedControl } from '../ui/kit/tabs.tsx';
-import { DepthControl } from '../ui/panels/transport/depth-control.tsx';
 import { viewOf } from '../ui/session/canvas.ts';
 import { setView } from '../ui/session/change-canvas.ts';
-import { usePermits, useSession, useSessionState } from '../ui/session/hooks.ts';
+import { useSession, useSessionState } from '../ui/session/hooks.ts';
 import css from './stage.module.css';
 
 export function ViewSwitch() {
   const t = useText();
   const session = useSession();
   const view = useSessionState(viewOf);
-  const depth = useSessionState((state) => state.depth);
   // Elsewhere, Architecture is a place of its own, in the top bar.
   const hasArchitecture =
     useSessionState((state) => state.place.kind === 'lesson') || view === 'architecture';
-  // The Playground has the level of detail in the player's menu.
-  const hasDepths = usePermits('story');
-  const isCompact = useSessionState(
-    (state) => state.place.kind === 'lesson' && view === 'cluster' && depth === 1,
-  );
+  const isCompact = useSessionState((state) => state.place.kind === 'lesson' && view === 'cluster');
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = ref.current;
@@ -44,7 +38,6 @@ export function ViewSwitch() {
         value={view}
         onChange={(id) => setView(session, id)}
       />
-      {view === 'cluster' && hasDepths && !isCompact && <DepthControl />}
     </div>
   );
 }

@@ -1,10 +1,11 @@
-import { latestPromptAt } from '../../ui/session/latest-action.ts';
+import { latestPromptAt } from '../../ui/session/player/chapters.ts';
 import { FirstPodCommand } from '../../ui/widgets/kubectl/first-pod-button.tsx';
 import { ArrowUpRight, Play } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { Button } from '../../ui/kit/button.tsx';
 import { type TranslatableText, useText } from '../../ui/kit/i18n.ts';
 import { StepButtons } from '../../ui/panels/player/step-buttons.tsx';
+import { useNextLabel } from '../../ui/panels/transport/use-next-label.ts';
 import {
   useAtPlayhead,
   useSession,
@@ -21,7 +22,7 @@ import { ReplayProgressBar } from '../../ui/widgets/replay-progress.tsx';
 import { fullPageUrl } from './full-page-url.ts';
 import css from './embed-bar.module.css';
 import { goToStep } from '../steps/go-to-step.ts';
-import { leaveLiveMoment, replayLatest, showsLiveMoment } from './live-moment.ts';
+import { playFirstPod } from './first-pod.ts';
 
 interface EmbedBarProps {
   readonly isLoading: boolean;
@@ -51,7 +52,7 @@ export function EmbedBar({ isLoading, runUrl }: EmbedBarProps) {
       </div>
       <Announcer id={id} text={`${what} ${why}`} />
       <div className={css.buttons}>
-        {!isLoading && (hasActed ? <Steps isOver={storyStep?.ending === 'done'} /> : <FirstPod />)}
+        {!isLoading && (hasActed ? <Steps isLast={storyStep?.ending === 'done'} /> : <FirstPod />)}
         {!isLoading && <FullPage url={runUrl} />}
       </div>
       <ReplayProgressBar className={css.progress} />
@@ -70,9 +71,7 @@ export function EmbedBar({ isLoading, runUrl }: EmbedBarProps) {
 /** An embed has no terminal, so it shows the command that its scene is about. */
 function Command() {
   const latest = useAtPlayhead(latestPromptAt);
-  const prompt = useSessionState(
-    (state) => state.replay?.prompt ?? (showsLiveMoment(state) ? latest : undefined),
-  );
+  const prompt = useSessionState((state) => state.replay?.prompt ?? (state.isLive ? latest : undefined));
   return (
     prompt?.kind === 'log' && (
       <p className={css.command} title={prompt.text} data-theme="dark">
@@ -88,7 +87,7 @@ function FirstPod() {
   const session = useSession();
   return (
     <>
-      <Button key="first" look="primary" size="large" icon={Play} onClick={() => void session.runFirstPod()}>
+      <Button key="first" look="primary" size="large" icon={Play} onClick={() => void playFirstPod(session)}>
         {t('shell.runFirstPod')}
       </Button>
       <FirstPodCommand />
@@ -96,25 +95,15 @@ function FirstPod() {
   );
 }
 
-function Steps({ isOver }: { readonly isOver: boolean }) {
+function Steps({ isLast }: { readonly isLast: boolean }) {
   const t = useText();
   const session = useSession();
   const { playhead } = session;
   const playAgain = () => void goToStep(session, 1).then(() => playhead.play());
-  const latest = useAtPlayhead(latestPromptAt);
-  if (useSessionState(showsLiveMoment) && latest !== undefined)
-    return (
-      <Button look="primary" size="large" icon={Play} onClick={() => void replayLatest(session, latest)}>
-        {t('transport.replay')}
-      </Button>
-    );
-  const onStep = (direction: 1 | -1) => {
-    leaveLiveMoment(session);
-    playhead.step(direction, 'storyStep');
-  };
+  const move = useNextLabel()?.move;
+  const isOver = move === undefined ? isLast : move === 'end';
   return (
     <StepButtons
-      onStep={onStep}
       instead={isOver ? { look: 'fill', onClick: playAgain, children: t('shell.playAgain') } : undefined}
     />
   );

@@ -12,8 +12,6 @@ export interface EmbedContent {
   /** A moment as *Share* gives it, or null. */
   readonly moment: SharedMoment | null;
   readonly lesson: Lesson | null;
-  /** The moment was shared from the Playground's own scene. */
-  readonly isLive?: boolean;
   readonly place: EmbedParams;
   /** What the address asks for and cannot be had. */
   readonly problems: readonly TranslatableText[];
@@ -34,9 +32,7 @@ export async function resolveEmbedContent(hash: string): Promise<EmbedContent> {
     if (moment !== null) {
       const told = moment.view.lesson ?? null;
       // An embedded page has only the scene.
-      const { mode, view: canvas, ...view } = moment.view;
-      // The Objects view replays the main steps at any depth.
-      if (moment.replay !== undefined && canvas === 'objects') view.depth = 1;
+      const { view: _canvas, ...view } = moment.view;
       const lesson = told === null ? null : ((await openLesson(told)) ?? null);
       // The run of a merged lesson does not fit the lesson that replaces it.
       if (MERGED_LESSONS.has(told ?? '')) view.lesson = null;
@@ -44,7 +40,6 @@ export async function resolveEmbedContent(hash: string): Promise<EmbedContent> {
         ...nothing,
         moment: { ...moment, view },
         lesson,
-        isLive: mode === 'playground' && !view.inside,
       };
     }
   } catch (error) {

@@ -33,9 +33,11 @@ export async function bootEmbedded(engine: EnginePort): Promise<void> {
   // The scene supplies the steps, which the host may ask for as soon as the frame is ready.
   if (moment?.view.inside) await loadPodScene().catch(() => undefined);
   await picture;
+  const hasOwnSteps = lesson !== null || moment?.replay !== undefined || Boolean(moment?.view.inside);
   const session = makeSession(engine, {
     journal: memoryJournal(),
-    settings: { ...settings, depth: place.depth ?? 1 },
+    // Any other run is played as in the Playground.
+    settings: { ...settings, ...(!hasOwnSteps && { place: { kind: 'playground' } }) },
     // Published embeds refer to steps of the first Pod's story in this cluster.
     preset: lesson?.world ?? 'ha',
   });
@@ -55,7 +57,7 @@ export async function bootEmbedded(engine: EnginePort): Promise<void> {
   await ready;
   await openEmbedContent(session, shown).finally(() => {
     isLoadingStore.setState(false, true);
-    void handOverPoster(session, () => session.playhead.step(1, 'storyStep'));
+    void handOverPoster(session, () => session.player.step(1));
   });
   connectToParent(session);
 }

@@ -6,7 +6,8 @@ import { goToStep } from '../steps/go-to-step.ts';
 import './texts.ts';
 import { embedSteps } from '../steps/embed-steps.ts';
 import { parseEmbedRequest, type EmbedRequest } from './embed-request.ts';
-import { leaveLiveMoment } from './live-moment.ts';
+import { latestPromptAt } from '../../ui/session/player/chapters.ts';
+import { playFirstPod } from './first-pod.ts';
 
 /** What the surrounding page hears. Instants are seconds of the cluster's time. */
 export type EmbedNotification =
@@ -72,21 +73,39 @@ export function connectHostPage(
   };
 }
 
+/** The host counts steps, which Live does not have. Resolves to true if a chapter had to be opened. */
+async function openChapter(session: Session): Promise<boolean> {
+  const { playhead, player, state, wholeTrace } = session;
+  if (!playhead.isLive) return false;
+  const prompt =
+    latestPromptAt(wholeTrace, playhead.us) ?? latestPromptAt(wholeTrace, Number.POSITIVE_INFINITY);
+  if (prompt !== undefined) await player.play([prompt], { staysOpen: true, atUs: 0 });
+  else if (!state.hasActed) await playFirstPod(session, 0);
+  return true;
+}
+
+async function seek(session: Session, wantedUs: number): Promise<void> {
+  const { playhead, player, state } = session;
+  const steps = state.replay?.story.steps ?? [];
+  const lastUs = steps.at(-1)?.standUs ?? Number.POSITIVE_INFINITY;
+  // An embed of a replay has only that story.
+  const isConfined = state.replay?.returnUs !== undefined;
+  const us = isConfined ? Math.min(wantedUs, lastUs) : wantedUs;
+  playhead.pause();
+  if (!isConfined && (us > lastUs || us < (steps[0]?.atUs ?? 0))) player.rewind();
+  await session.waitForFrontier(us);
+  playhead.seek(us);
+}
+
 async function grant(session: Session, request: EmbedRequest): Promise<void> {
-  const { playhead } = session;
-  leaveLiveMoment(session);
+  const { playhead, player } = session;
+  if (request.orrery === 'pause') return playhead.pause();
+  if (request.orrery === 'seek') return seek(session, Math.round(request.seconds * 1_000_000));
+  const isNew = await openChapter(session);
   if (request.orrery === 'step') return goToStep(session, request.number);
-  if (request.orrery === 'seek') {
-    // A replay ends at its last step, so nothing later is computed.
-    const lastUs = session.state.replay === null ? undefined : embedSteps(session).at(-1)?.standUs;
-    const us = Math.min(Math.round(request.seconds * 1_000_000), lastUs ?? Number.POSITIVE_INFINITY);
-    playhead.pause();
-    await session.waitForFrontier(us);
-    playhead.seek(us);
-  } else if (request.orrery === 'next') {
-    // The host counts its commands, so each must advance one step.
-    playhead.finishMotion();
-    playhead.step(1, 'storyStep');
-  } else if (request.orrery === 'back') playhead.step(-1, 'storyStep');
-  else playhead[request.orrery]();
+  if (request.orrery === 'play') return playhead.play();
+  if (isNew) return goToStep(session, 1);
+  // The host counts its commands, so each must advance one step.
+  if (request.orrery === 'next') playhead.finishMotion();
+  player.step(request.orrery === 'next' ? 1 : -1);
 }

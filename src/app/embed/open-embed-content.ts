@@ -6,9 +6,12 @@ import { storyStepAt } from '../../ui/narration/story-step.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { playLesson } from '../../ui/learn/player/play-lesson.ts';
 import { prepareOpening } from '../../ui/lesson-state/fast-forward.ts';
+import type { SharedMoment } from '../../ui/storage/shared-moment.ts';
 import { goToStep } from '../steps/go-to-step.ts';
 import type { EmbedContent } from './embed-content.ts';
-import { showLiveMoment } from './live-moment.ts';
+import { openDepth } from '../../ui/session/show-evidence.ts';
+import { openSharedStory } from '../share/open-story.ts';
+import { openFirstPod } from './first-pod.ts';
 
 /**
  * Lets a session that is ready tell what its address names, and stands where that says. Unlike on the full page a lesson asks nothing and remembers nothing: who looks only
@@ -16,7 +19,7 @@ import { showLiveMoment } from './live-moment.ts';
  */
 export async function openEmbedContent(
   session: Session,
-  { moment, lesson, place, isLive }: EmbedContent,
+  { moment, lesson, place }: EmbedContent,
 ): Promise<void> {
   if (lesson !== null) {
     session.playhead.pause();
@@ -25,35 +28,20 @@ export async function openEmbedContent(
     await prepareOpening(session, lesson);
     playLesson(session, lesson);
   }
-  if (moment?.replay !== undefined) {
-    const { resumeReplay } = await import('../../ui/panels/transport/start-replay.ts');
-    // An embed has no button that would start the replay again.
-    await resumeReplay(session, moment, { staysOpen: true });
-    // A reader who did not pause it would take a frozen motion for a fault.
-    const { standUs = 0 } = storyStepAt(session.storySteps, session.playhead.us) ?? {};
-    if (session.state.replay !== null && standUs > session.playhead.us) session.playhead.seek(standUs);
-    return;
-  }
-  if (isLive) return showLiveMoment(session);
-  const step = place.step ?? (lesson !== null && moment === null ? 1 : 0);
-  if (step === 0) return;
-  // Without a lesson the story is that of the first Pod.
-  if (!session.state.hasActed) {
-    await session.runFirstPod();
-    await answered(session);
-  }
-  await goToStep(session, step);
+  if (moment !== null) await openMomentStory(session, moment);
+  else if (lesson !== null) await goToStep(session, place.step ?? 1);
+  else if (place.step !== undefined) await openFirstPod(session, place.step, place.depth ?? 1);
+  else session.playhead.pause();
+  // An embed has no Trace tab, so both of the deeper levels open Evidence.
+  const depth = moment?.view.depth ?? place.depth ?? 1;
+  if (depth > 1) openDepth(session, 2);
 }
 
-/** Until the engine has taken the act, the story is that of a cluster in which nothing was done. */
-function answered(session: Session): Promise<void> {
-  const { trace } = session;
-  const { cuts } = trace;
-  return new Promise((done) => {
-    const stop = trace.subscribe(() => {
-      if (trace.cuts === cuts) return;
-      stop();
-      done();
-    });
-  });
+async function openMomentStory(session: Session, moment: SharedMoment): Promise<void> {
+  const { playhead } = session;
+  playhead.pause();
+  await openSharedStory(session, moment, true);
+  // A reader who did not pause it would take a frozen motion for a fault.
+  const { standUs = 0 } = storyStepAt(session.storySteps, playhead.us) ?? {};
+  if (moment.replay !== undefined && standUs > playhead.us) playhead.seek(standUs);
 }

@@ -25,7 +25,7 @@ export function openFirstPageSession(page: Session): {
     page,
     prepared: preparedBuild,
     journal: memoryJournal(),
-    settings: { ...preferencesOf(page.state), depth: 1 },
+    settings: preferencesOf(page.state),
   });
   const stopFollowing = followPreferences(session, page);
   window.__orreryFirstPage = session;
@@ -42,8 +42,6 @@ export function openFirstPageSession(page: Session): {
     stopFollowing();
     stopWatching();
     session.playhead.pause();
-    // Otherwise the narrator would read the whole run when the scene unmounts.
-    session.tellBy({ storySteps: () => [] });
     session.close();
     engine.end();
   };

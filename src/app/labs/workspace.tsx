@@ -34,10 +34,7 @@ import css from './workspace.module.css';
 
 /** Whether the user has asked for something that only the map shows. */
 const needsMap = (state: SessionState): boolean =>
-  state.replay !== null ||
-  state.pace !== 'live' ||
-  state.selection !== null ||
-  isOpenOnCanvas(state, 'inside');
+  state.replay !== null || !state.isLive || state.selection !== null || isOpenOnCanvas(state, 'inside');
 
 /** From this window width on, the Objects view fits beside the task and the terminal. */
 const OBJECTS_BESIDE_FROM_IN_PX = 1680;
@@ -130,7 +127,7 @@ function MapArea({ isStarting, isBeside }: { readonly isStarting: boolean; reado
   const t = useText();
   const hasSelection = useHasSelection();
   const isRestoring = useSessionState((state) => state.isRestoring);
-  const hasCaption = useSessionState((state) => state.pace !== 'live');
+  const hasCaption = useSessionState((state) => !state.isLive);
   return (
     <div className={css.map} data-restoring={isRestoring}>
       {isStarting && <p className={css.preparing}>{t('lab.preparing')}</p>}

@@ -91,8 +91,7 @@ function handleFirst(event: KeyboardEvent, session: Session, shown: Session): vo
   if (!isClickerKey(press) || event.isComposing || session.state.overlay === 'black') return;
   if (!isClusterOnScreen(shown.state)) return;
   // In a lab, Page Up and Page Down scroll, unless captions are shown.
-  if (!permits(session.state, 'allKeys') && (session.state.pace === 'live' || !press.key.startsWith('Page')))
-    return;
+  if (!permits(session.state, 'allKeys') && (session.state.isLive || !press.key.startsWith('Page'))) return;
   event.preventDefault();
   event.stopPropagation();
   run(commandOfKey(press) ?? '', session, shown);

@@ -29,7 +29,7 @@ const ROWS: readonly Row[] = [
   ['shell.key.speed', { of: 'slower' }, { of: 'faster' }],
   ['shell.key.mode', { of: 'mode' }],
   ['shell.key.view', { of: 'view' }],
-  ['shell.key.depth', { of: 'depth-1' }, { of: 'depth-2' }, { of: 'depth-3' }],
+  ['shell.key.evidence', { of: 'depth-1' }, { of: 'depth-2' }, { of: 'depth-3' }],
   ['shell.present', { of: 'present' }],
   ['shell.blackout', { of: 'blackout' }],
   ['share.large', { of: 'code' }],

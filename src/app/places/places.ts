@@ -1,6 +1,5 @@
 /** What the page does in each place of the chart. */
 import type { ComponentType } from 'react';
-import type { Depth } from '../../ui/narration/depth.ts';
 import { architectureCanvasOf, layerOf, stopOf, tourOf, viewOf } from '../../ui/session/canvas.ts';
 import type { ArchitecturePlace, Place } from '../../ui/session/place.ts';
 import { onClusterChange } from '../../ui/session/places/cluster-change.ts';
@@ -79,16 +78,9 @@ function activatePlayground(session: Session, remember: (view: 'cluster' | 'obje
   return all(session.store.subscribe(follow), followOwnCluster(session));
 }
 
-/** `depthOf` gives the level of detail that the user prefers in a place. */
-export function setUpPlaces(session: Session, depthOf: (place: Place) => Depth): void {
+export function setUpPlaces(session: Session): void {
   let playgroundView: 'cluster' | 'objects' = 'cluster';
-  /** Present stays at Story depth, and returns to the place's own when it ends. */
-  const settings = (place: Place): Partial<SessionState> => {
-    const [{ presenting }, depth] = [session.state, depthOf(place)];
-    const common = { canvas: { kind: 'cluster' }, drawerOpen: false } as const;
-    if (presenting === null) return { ...common, depth };
-    return { ...common, depth: 1, presenting: { ...presenting, before: { ...presenting.before, depth } } };
-  };
+  const settings = (): Partial<SessionState> => ({ canvas: { kind: 'cluster' }, drawerOpen: false });
   const lessons = () => import('./lesson-place.ts');
   const labs = lazyPlace(async () => (await import('../labs/labs-page.tsx')).labsPlace(session));
   definePlaces(session, {
@@ -101,7 +93,7 @@ export function setUpPlaces(session: Session, depthOf: (place: Place) => Depth):
     lecture: { settings, prepare: (loader) => loader.whenReady() },
     playground: {
       settings: (place) => ({
-        ...settings(place),
+        ...settings(),
         canvas: { kind: place.view ?? playgroundView },
         ...(previousPlaceOf(session)?.kind !== 'snapshot' && { bottomTab: 'terminal' }),
       }),
@@ -110,7 +102,7 @@ export function setUpPlaces(session: Session, depthOf: (place: Place) => Depth):
     },
     architecture: {
       settings: (place) => ({
-        ...settings(place),
+        ...settings(),
         canvas: architectureCanvasOf(place),
       }),
       download: async () => {

@@ -1,6 +1,5 @@
 /** The Playground opens the user's latest cluster. Architecture can draw the same one. */
 import { DEFAULT_WORLD } from '../../protocol/default-world.ts';
-import type { PaceSettings } from '../../ui/playback/pace-settings.ts';
 import { preloadClusterPicture } from '../../ui/scene/cluster-picture.tsx';
 import { focusTerminal, showsPrompt } from '../../ui/session/open-terminal.ts';
 import type { Place } from '../../ui/session/place.ts';
@@ -14,7 +13,7 @@ import { firstPaint } from '../first-paint.ts';
 import { handOverFirstPage } from '../first-page/follow-first-page.ts';
 
 /** How the user left their cluster, so that it comes back the same way. */
-let left: { readonly key: string; readonly pace: PaceSettings; readonly wasPlaying: boolean } | undefined;
+let left: { readonly key: string; readonly wasPlaying: boolean } | undefined;
 
 const clusterKeyOf = (session: Session): string => `${session.savedName} ${session.state.branch}`;
 
@@ -74,7 +73,6 @@ export async function showLatestCluster(loader: Loader): Promise<void> {
   const handsOver = loader.from?.kind === 'first-page' && isEmptyAndUnused(session.state);
   if (handsOver) await handOverFirstPage(loader);
   if (handsOver || left?.key !== clusterKeyOf(session)) return playLive(session);
-  session.playhead.setPace(left.pace);
   if (left.wasPlaying) session.playhead.play();
 }
 
@@ -109,8 +107,7 @@ export function followOwnCluster(session: Session): () => void {
   return () => {
     isActive = false;
     for (const stop of stops) stop();
-    const { mode, speed, isStepping, playing } = session.playhead;
-    left = { key: clusterKeyOf(session), pace: { mode, speed, isStepping }, wasPlaying: playing };
+    left = { key: clusterKeyOf(session), wasPlaying: session.playhead.playing };
     session.unsay('merged-lesson');
   };
 }

@@ -103,7 +103,7 @@ export class LinkRun {
       page,
       prepared: preparedBuild,
       journal: memoryJournal(),
-      settings: { ...('page' in host ? preferencesOf(host.page.state) : host.settings), depth: 1 },
+      settings: 'page' in host ? preferencesOf(host.page.state) : host.settings,
     });
     const stopFollowing = page && followPreferences(session, page);
     // The same commands would stop a new engine again.

@@ -3,10 +3,9 @@ import { UPLOAD } from '../../protocol/terminal.ts';
 import type { Text } from '../../protocol/text.ts';
 import type { NoteEvent } from '../../protocol/trace.ts';
 import { ordersOf, RunError } from '../../ui/figure/play-run.ts';
-import { loadDiagnosis } from '../../ui/narration/diagnosis-at.ts';
-import { startReplay } from '../../ui/panels/transport/start-replay.ts';
 import type { NewCommand } from '../../ui/session/engine-connection.ts';
-import { promptOf } from '../../ui/session/latest-action.ts';
+import { promptOf } from '../../ui/session/player/chapters.ts';
+import { preloadStoryReader } from '../../ui/session/player/load-chapter.ts';
 import type { Session } from '../../ui/session/session.ts';
 import type { Run, RunLink } from '../../ui/storage/link/run-link.ts';
 
@@ -53,12 +52,10 @@ export async function playLink(
 ): Promise<Text | undefined> {
   const { playhead, trace } = session;
   playhead.pause();
-  // The captions name a failure's cause, as the figure's do.
-  const diagnosis = loadDiagnosis().catch(() => undefined);
+  preloadStoryReader();
   const prompt = promptOf(trace, await runCommands(session, link, onCommand));
-  await diagnosis;
   session.set({ hasActed: true });
-  if (prompt !== undefined) await startReplay(session, prompt, { staysOpen: true });
+  await session.player.play([prompt], { staysOpen: true });
   if (session.state.replay === null) throw new RunError({ code: 'runLink.noStory', params: {} }, []);
   const { step } = link;
   if (step === undefined) return undefined;

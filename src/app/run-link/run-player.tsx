@@ -1,7 +1,7 @@
 /** The player of a link's replay. Unlike the Playground's, it has no way back to Live. */
 import type { ReactNode } from 'react';
 import { useText } from '../../ui/kit/i18n.ts';
-import { pauseAt } from '../../ui/panels/caption/decision-marks.tsx';
+import { pauseAt } from '../../ui/widgets/caption/decision-marks.tsx';
 import { Player } from '../../ui/panels/player/player.tsx';
 import { StepButtons } from '../../ui/panels/player/step-buttons.tsx';
 import { useSession, useStoryStep, useStorySteps } from '../../ui/session/hooks.ts';
@@ -36,10 +36,7 @@ export function RunPlayer({ children }: { readonly children: ReactNode }) {
       text={text}
       code={current?.what.code}
       buttons={
-        <StepButtons
-          onStep={(direction) => playhead.step(direction, 'storyStep')}
-          instead={step === steps.length && current?.ending !== undefined ? atEnd : undefined}
-        />
+        <StepButtons instead={step === steps.length && current?.ending !== undefined ? atEnd : undefined} />
       }
     >
       <ProgressRow>

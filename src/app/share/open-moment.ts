@@ -4,7 +4,6 @@ import { allLessonCards } from '../../ui/lesson-state/custom-lessons.ts';
 import { canResumeLesson } from '../../ui/lesson-state/lesson-branches.ts';
 import { lessonPlaceOf, loadLesson } from '../../ui/lesson-state/lesson-lifecycle.ts';
 import { saveProgress } from '../../ui/lesson-state/progress.ts';
-import { settingsFor } from '../../ui/playback/pace-settings.ts';
 import { loadTrace } from '../../ui/session/load-trace.ts';
 import type { Place } from '../../ui/session/place.ts';
 import type { Loader } from '../../ui/session/places/loader.ts';
@@ -26,10 +25,6 @@ async function showMoment(loader: Loader, moment: SharedMoment, open: () => Prom
   loader.report('cluster');
   await loader.wait(() => session.asLoader(open));
   await loader.whenReady();
-  // A link without a mode was made in slow motion, and needs its caption.
-  session.playhead.setPace(
-    settingsFor(moment.view.mode === 'playground' ? 'live' : 'slow', session.playhead),
-  );
   await loader.run(() => finishOpening(session, moment));
 }
 

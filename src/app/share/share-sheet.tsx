@@ -101,13 +101,10 @@ function ThisMoment({ onProblem }: { readonly onProblem: () => void }) {
 /** Everything that the address holds, in one sentence. */
 function What({ shared: { atUs, acts } }: { readonly shared: ShareData }) {
   const t = useText();
-  const depth = useSessionState((state) => state.depth);
   const branch = useSessionState((state) => state.branches.find(({ id }) => id === state.branch)?.name ?? '');
   // A clock that breaks over two lines reads like two numbers.
   const clock = formatClock(atUs).replaceAll(' ', '\u00a0');
-  return (
-    <p className={css.what}>{t('share.what', { clock, acts, branch, depth: t(`shell.depth.${depth}`) })}</p>
-  );
+  return <p className={css.what}>{t('share.what', { clock, acts, branch })}</p>;
 }
 
 function ShareLink({ address }: { readonly address: string }) {

@@ -6,6 +6,7 @@ import type { Text } from '../../protocol/text.ts';
 import { type Translate, useText } from '../kit/i18n.ts';
 import { isArchitectureAlone, layerOf, stopOf, tourOf } from '../session/canvas.ts';
 import { useAtPlayhead, useSession, useSessionState, useThrottledAtPlayhead } from '../session/hooks.ts';
+import { runStepsOf } from '../session/run-steps.ts';
 import type { Session } from '../session/session.ts';
 import type { ArchitectureLayer, SessionState } from '../session/state.ts';
 import { type CaptionText, useCaptionText } from '../widgets/caption/use-caption-text.ts';
@@ -98,7 +99,7 @@ export function useArchitectureCaption(pointed?: ComponentKind): ArchitectureCap
   const isFree = useSessionState(isAtRest);
   const faultStep = useAtPlayhead((trace, us) => {
     const fault = trace.faultsAt(us).at(-1)?.fault;
-    return isFree && fault && !isStop(fault) ? faultStepAt(trace, session.storySteps, us) : undefined;
+    return isFree && fault && !isStop(fault) ? faultStepAt(trace, runStepsOf(session), us) : undefined;
   });
   const narrated = useCaptionText(faultStep);
   if (caption !== null && pointed !== undefined) return captionOf(`pointed.${pointed}`, t);

@@ -1,7 +1,6 @@
 /** Opens the Architecture view on a cluster that has everything installed. The user's cluster stays saved. */
 import type { Action } from '../../protocol/action.ts';
 import { FULL_PRESET } from '../../protocol/default-world.ts';
-import { settingsFor } from '../playback/pace-settings.ts';
 import { architectureCanvasOf } from '../session/canvas.ts';
 import { branchRecord } from '../session/current-moment.ts';
 import type { ArchitecturePlace } from '../session/place.ts';
@@ -111,7 +110,6 @@ export async function prepareSample(loader: Loader, place: ArchitecturePlace): P
   const { playhead } = session;
   const preset = isFederation(place) ? 'federation' : FULL_PRESET;
   await showSample(loader, place, preset);
-  playhead.setPace(settingsFor('live', playhead));
   await loader.run(() => session.waitForFrontier(Math.floor(playhead.playedToUs)));
   playhead.seek(playhead.playedToUs);
   const setup = setupOf(preset);

@@ -50,14 +50,8 @@ export function useViewing(
       if (inside !== undefined) return inside.picture;
       return state.replay === null ? (findOverlay(state.canvas, 'form')?.direction ?? null) : null;
     }),
-    isLive: useSessionState(({ pace }) => pace === 'live'),
-    // Components also open whenever single messages can be followed, except in an ordinary replay.
-    isOpen:
-      useSessionState(
-        (state) =>
-          !isOpenOnCanvas(state, 'inside') &&
-          (state.depth === 3 || (state.depth === 2 && state.pace !== 'live' && state.replay === null)),
-      ) || zoomStep >= OPEN_ZOOM,
+    isLive: useSessionState(({ isLive }) => isLive),
+    isOpen: zoomStep >= OPEN_ZOOM,
     showsContainers: zoomStep >= CONTAINERS_ZOOM,
     systemPods: useSessionState(({ showSystem }) => (canFold ? (showSystem ? 'shown' : 'folded') : 'always')),
     podFilter: useSessionState(({ podFilter }) => podFilter ?? ''),

@@ -1,6 +1,5 @@
 /** "What if…?" in Present: a live copy of the cluster of a lesson or the tour, and the way back to the same step. */
 import { translatorFor } from '../kit/i18n.ts';
-import { settingsFor } from '../playback/pace-settings.ts';
 import type { PlaceOf } from '../session/place.ts';
 import type { Loader } from '../session/places/loader.ts';
 import { goTo, updatePlace } from '../session/places/navigator.ts';
@@ -26,9 +25,9 @@ export async function prepareDetour(loader: Loader, { returnTo, copy }: PlaceOf<
     if (!(copy.isSaved && session.hasStorage && (await showCluster(loader, copy))))
       return void endDetour(session);
   }
-  session.set({ canvas: { kind: 'cluster' }, depth: 1 });
+  session.set({ canvas: { kind: 'cluster' } });
   // The question is about this instant, so time starts with the first action.
-  session.playhead.setPace(settingsFor('live', session.playhead));
+  session.playhead.pause();
 }
 
 export async function startDetour(session: Session): Promise<void> {

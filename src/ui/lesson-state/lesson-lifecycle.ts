@@ -4,7 +4,6 @@ import { openCounterexample } from '../../lessons/counterexamples.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { readPreset } from '../../protocol/presets.ts';
 import { translatorFor } from '../kit/i18n.ts';
-import { settingsFor } from '../playback/pace-settings.ts';
 import { setInside } from '../session/change-canvas.ts';
 import { loadTrace } from '../session/load-trace.ts';
 import { lessonOf, type LessonPlace, type PlaceOf } from '../session/place.ts';
@@ -35,7 +34,7 @@ const loaded = new WeakMap<Session, Lesson>();
 /** The lesson or counterexample that was loaded last, so that its player can attach before the first frame. */
 export const loadedLessonOf = (session: Session): Lesson | undefined => loaded.get(session);
 
-/** Loads a lesson for the place, and sets the pace that lessons are written for. */
+/** Loads a lesson for the place, and sets the speed that lessons are written for. */
 export async function loadLesson(
   loader: Loader,
   id: string,
@@ -50,8 +49,7 @@ export async function loadLesson(
 }
 
 function slowDown({ playhead }: Session): void {
-  if (playhead.pace === 'live') playhead.setPace(settingsFor('slow', playhead));
-  if (playhead.speed > 1) playhead.setPace({ mode: 'human', speed: 1 });
+  if (playhead.speed > 1) playhead.setSpeed(1);
 }
 
 const isBuiltIn = (id: string): boolean => lessonCardOf(id) !== undefined;
@@ -68,14 +66,14 @@ async function beginLesson(loader: Loader, lesson: Lesson, step: number | undefi
     await showWorld(loader, lesson.world);
     await beginCluster(loader, name);
   }
-  // The session of another world brings its own pace.
+  // The session of another world brings its own speed.
   slowDown(session);
   if (step === undefined) await prepareOpening(session, lesson, loader);
   else await fastForwardLesson(session, lesson, step, loader);
   saveProgress(lesson.id, { branch: session.trace.branch, world: lesson.world, said: {}, read: [], step: 0 });
   // Older lesson files do not choose their views.
   const isDirected = lesson.steps.some(({ subjects }) => subjects.length > 0);
-  session.set({ depth: 1, canvas: { kind: 'cluster' }, drawerOpen: false, hasActed: true });
+  session.set({ canvas: { kind: 'cluster' }, drawerOpen: false, hasActed: true });
   if (!isDirected && readPreset(lesson.world).addOns.includes('runtimes'))
     setInside(session, { part: 'runtimes' });
 }

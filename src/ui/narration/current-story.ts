@@ -1,12 +1,11 @@
-/** The story steps that the page shows: from the automatic narrator or a lesson, or those of the open scene. */
+/** The story steps that the page shows: a chapter's, the open scene's or a lesson's. Live has none. */
 import { type Locale, translatorFor } from '../kit/i18n.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
-import type { Depth } from './depth.ts';
 import { readingSeconds, type StorySource, type StoryStep } from './story-step.ts';
-import { storyOf } from './story.ts';
+
+const NO_STEPS: readonly StoryStep[] = [];
 
 export interface StorySettings {
-  readonly depth: Depth;
   readonly locale: Locale;
   /** A replay's steps take precedence over all others. */
   readonly replay: { readonly story: StorySource } | null;
@@ -24,7 +23,7 @@ export class CurrentStory {
     this.#trace = trace;
   }
 
-  /** Null means the automatic narrator. */
+  /** The lesson's. */
   get source(): StorySource | null {
     return this.#source;
   }
@@ -34,7 +33,7 @@ export class CurrentStory {
     this.#cacheKey = '';
   }
 
-  /** While the scene is open, its steps replace the narrator's and a lesson's. */
+  /** While the scene is open, its steps replace a lesson's. */
   setScene(scene: StorySource | null): void {
     this.#scene = scene;
   }
@@ -46,13 +45,13 @@ export class CurrentStory {
 
   /** Returns the same array until the trace, the source or the settings change. */
   steps(settings: StorySettings): readonly StoryStep[] {
-    const { depth, replay } = settings;
+    const { replay } = settings;
     const trace = this.#trace;
     if (replay !== null) return replay.story.storySteps(trace);
     const source = this.activeSource(settings);
-    const key = `${trace.version} ${depth}`;
+    const key = String(trace.version);
     if (this.#cacheKey !== key || this.#cachedSource !== source) {
-      this.#steps = source?.storySteps(trace) ?? storyOf(trace, depth);
+      this.#steps = source?.storySteps(trace) ?? NO_STEPS;
       this.#cachedSource = source;
       this.#cacheKey = key;
     }
@@ -60,9 +59,8 @@ export class CurrentStory {
   }
 }
 
-/** Reading time of a step's caption. At Wire depth, playback does not wait for captions. */
-export function captionSeconds(step: StoryStep, { depth, locale }: StorySettings): number {
-  if (depth === 3) return 0;
+/** Reading time of a step's caption. */
+export function captionSeconds(step: StoryStep, { locale }: StorySettings): number {
   const t = translatorFor(locale);
   return readingSeconds(`${t.say(step.what)} ${t.say(step.why)}`);
 }

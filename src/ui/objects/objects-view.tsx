@@ -122,7 +122,7 @@ export function ObjectsView() {
     useSessionState((state) => state.place.kind !== 'lesson' && permits(state, 'solutions')),
   );
   const chain = useShownChain(selected ?? '');
-  const isLive = useSessionState((state) => state.pace === 'live' && state.playing);
+  const isLive = useSessionState((state) => state.isLive && state.playing);
   const activity = useActivity(isLive);
   const { ref, size } = useSize<HTMLDivElement, typeof NO_ROOM>(NO_ROOM, roomOf);
   const room = useMemo(() => roomAtZoom(size, baseZoom), [size, baseZoom]);

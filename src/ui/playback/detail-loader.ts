@@ -73,8 +73,8 @@ export class TrafficDetailLoader {
 
   /** At human pace the sample is followed, one request after the other: the time between two of them goes by too fast for an eye. */
   #isClose(): boolean {
-    const { playing, mode, speed } = this.#options.playhead;
-    return !playing || (mode === 'ratio' && speed < DETAIL_BELOW_SPEED);
+    const { playing, isLive, speed } = this.#options.playhead;
+    return !playing || (isLive && speed < DETAIL_BELOW_SPEED);
   }
 
   #isMissing(us: number, direction: 1 | -1): boolean {

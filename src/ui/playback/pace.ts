@@ -16,13 +16,13 @@ export interface PaceSegment {
 }
 
 export interface PaceOptions {
-  readonly hopInSeconds: number;
   /** Which events stretch time; human pace takes those in the foreground. */
   readonly counts: (event: TraceEvent) => boolean;
   /** Says which share of a full hop each message gets; without it all are told in full. */
   readonly shareOf?: (event: TraceEvent) => number;
 }
 
+const HOP_IN_SECONDS = 1;
 const SKIP_IN_SECONDS = 0.3;
 const WORK_MAX_IN_SECONDS = 0.6;
 const STEP_OF_WORK_IN_SECONDS = 0.05;
@@ -104,7 +104,7 @@ export class PaceMap {
   #note(event: TraceEvent): void {
     const share = this.#options.shareOf?.(event) ?? 1;
     if (event.kind === 'hop' && event.dueAtUs > event.atUs) {
-      const span = { fromUs: event.atUs, toUs: event.dueAtUs, seconds: share * this.#options.hopInSeconds };
+      const span = { fromUs: event.atUs, toUs: event.dueAtUs, seconds: share * HOP_IN_SECONDS };
       this.#open.push(span);
       this.#spans.push(span.fromUs, span.toUs, span.seconds);
     }

@@ -4,7 +4,6 @@ import type { FrameSource } from './frames.ts';
 import { LiveClock } from './live-clock.ts';
 import { MotionClock } from './motion-clock.ts';
 import type { PaceMap } from './pace.ts';
-import { type Pace, type PaceMode, paceOf, type PaceSettings } from './pace-settings.ts';
 import { advanceAtReadingPace } from './reading-pace.ts';
 import { countUpTo } from '../trace/sorted-index.ts';
 import { ShownTraces } from './shown-traces.ts';
@@ -12,7 +11,7 @@ import { requestPoints, type StepSize, stepFrom } from './steps.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 
 // The playhead is the page's own place in virtual time. The engine computes ahead of it; everything on the screen is drawn for the
-// playhead's instant. It has two paces: by `PaceMap` (a hop lasts as long as a person needs), or virtual seconds × speed. When nothing is
+// playhead's instant. In Live it runs in real time, and in a story at the reading pace of the steps. When a lesson has nothing
 // left to tell, it becomes ambient: it drifts through the heartbeats that go on all the time, so that the picture is alive, until there is news.
 
 export interface PlayheadOptions {
@@ -24,8 +23,6 @@ export interface PlayheadOptions {
   readonly run: (untilUs: number, eventsMax: number) => void;
   /** The chosen moments of the current telling, by time. */
   readonly storySteps?: () => readonly StoryStep[];
-  /** Those of the branch beside it: a step meets what is told of both. */
-  readonly besideStorySteps?: () => readonly StoryStep[];
   /** How long a beat stays at the normal pace, so that it can be read. */
   readonly secondsOf?: (storyStep: StoryStep) => number;
   /** If false, a step goes straight to the end of its motion. */
@@ -76,15 +73,11 @@ export class Playhead {
   ambient = false;
   /** Latest instant that was ever shown on this branch. */
   playedToUs = 0;
-  mode: PaceMode = 'human';
-  hopInSeconds = 1;
-  /** Human pace: how many times faster; true ratio: virtual seconds per second. */
-  speed = 1;
-  /** Human seconds that were played, for "your clock". */
-  playedSeconds = 0;
-  /** The Step pace: actions do not start playback. */
-  isStepping = false;
-  /** A replay may run past `playedToUs`, but does not move it. */
+  /** Time runs evenly, instead of from step to step. The player sets it. */
+  isLive = false;
+  /** Live and stories each keep their own. */
+  readonly speeds = { live: 1, story: 1 };
+  /** In a chapter, only the player moves `playedToUs`. */
   isReplaying = false;
   /** In Live, frames are far apart while nothing moves. */
   isIdle = false;
@@ -128,8 +121,8 @@ export class Playhead {
     return () => this.#listeners.delete(listen);
   }
 
-  get pace(): Pace {
-    return paceOf(this);
+  get speed(): number {
+    return this.speeds[this.isLive ? 'live' : 'story'];
   }
 
   /** Whether an action at the playhead would start a new branch. */
@@ -153,12 +146,10 @@ export class Playhead {
     if (this.isInMotion) this.#stepByMotion(1, true);
   }
 
-  /** Leaves the Step pace. */
   play(): void {
     if (this.playing) return;
     this.#motion.stop();
     this.#skipHold();
-    this.isStepping = false;
     this.playing = true;
     this.#waitingStep = null;
     this.#lastMs = this.#options.frames.nowInMs();
@@ -177,10 +168,9 @@ export class Playhead {
     this.#changed();
   }
 
-  /** The play button and the space bar. In Step, they go one step forward. */
+  /** The play button and the space bar. */
   toggle(): void {
     if (this.playing) this.pause();
-    else if (this.isStepping) this.step(1, 'storyStep');
     else this.play();
   }
 
@@ -257,12 +247,7 @@ export class Playhead {
   #skipHold(): void {
     const next = this.#storySteps.findIndex(({ atUs }) => atUs > this.us);
     const [held, coming] = [this.#storySteps[next - 1], this.#storySteps[next]];
-    if (
-      this.mode === 'ratio' ||
-      held === undefined ||
-      motionSecondsOf(held) === undefined ||
-      coming === undefined
-    )
+    if (this.isLive || held === undefined || motionSecondsOf(held) === undefined || coming === undefined)
       return;
     // Except in a replay, the first step has nothing to play.
     if (this.us >= held.standUs || (next === 1 && !this.isReplaying)) this.#move(coming.atUs);
@@ -287,20 +272,34 @@ export class Playhead {
     // After an action, the playhead rests at the start of its step. Going on by a microsecond would show nothing.
     const restUs = wasMoving ? this.us : this.us + 1;
     const step = this.#storySteps.find(({ atUs, standUs }) => atUs > this.us || standUs > restUs);
-    const isAlone = (this.#options.besideStorySteps?.().length ?? 0) === 0;
-    const seconds = motionSecondsOf(step) ?? (isAlone ? this.#motionsInSeconds.at(-1) : undefined);
-    if (step === undefined || seconds === undefined) return false;
+    if (step === undefined || this.#motionSecondsOf(step) === undefined) return false;
+    this.#moveThrough(step, this.#hasBegun(step, wasMoving));
+    return true;
+  }
+
+  /** Pauses, and plays a step's motion or goes straight to where it holds. */
+  playStep(step: StoryStep, { isFinished = false } = {}): void {
+    this.pause();
+    this.#moveThrough(step, isFinished);
+  }
+
+  #motionSecondsOf(step: StoryStep): number | undefined {
+    return motionSecondsOf(step) ?? this.#motionsInSeconds.at(-1);
+  }
+
+  #moveThrough(step: StoryStep, isFinished: boolean): void {
+    const seconds = this.#motionSecondsOf(step);
     this.#lastStep = null;
     this.ambient = false;
     const fromUs = this.us;
-    if (this.#hasBegun(step, wasMoving) || this.#options.playsMotions?.() === false) this.seek(step.standUs);
+    if (isFinished || seconds === undefined || this.#options.playsMotions?.() === false)
+      this.seek(step.standUs);
     else
       this.#motion.start(step, seconds, (us) => {
         this.#move(Math.max(fromUs, us));
         this.#wantMore();
         this.#changed();
       });
-    return true;
   }
 
   #stepBeyondTrace(direction: 1 | -1, size: StepSize): void {
@@ -338,11 +337,7 @@ export class Playhead {
   #stepPoints(size: StepSize): readonly number[] {
     if (size === 'hop') return this.#shown.stepPoints();
     if (size === 'request') return requestPoints(this.#options.trace);
-    const own = this.#storySteps.map((storyStep) => storyStep.standUs);
-    const beside = this.#options.besideStorySteps?.() ?? NO_STORY_STEPS;
-    return beside.length === 0
-      ? own
-      : [...own, ...beside.map((storyStep) => storyStep.standUs)].sort((a, b) => a - b);
+    return this.#storySteps.map((storyStep) => storyStep.standUs);
   }
 
   get #awaits(): boolean {
@@ -381,14 +376,15 @@ export class Playhead {
     this.seek(0);
   }
 
-  setPace(change: Partial<PaceSettings> & { readonly hopInSeconds?: number }): void {
-    if (change.isStepping !== undefined) this.isStepping = change.isStepping;
-    if (change.mode !== undefined) this.mode = change.mode;
-    if (change.speed !== undefined) this.speed = change.speed;
-    if (change.hopInSeconds !== undefined && change.hopInSeconds !== this.hopInSeconds) {
-      this.hopInSeconds = change.hopInSeconds;
-      this.#shown.setHop(change.hopInSeconds);
-    }
+  setLive(isLive: boolean): void {
+    if (isLive === this.isLive) return;
+    this.isLive = isLive;
+    this.ambient = false;
+    this.#changed();
+  }
+
+  setSpeed(speed: number): void {
+    this.speeds[this.isLive ? 'live' : 'story'] = speed;
     this.#changed();
   }
 
@@ -430,7 +426,7 @@ export class Playhead {
   /** An action at the playhead opened the future again. */
   acted(): void {
     // The action has a whole microsecond. A playhead beyond it would be placed again, as after an undo.
-    if (this.pace === 'live') this.us = Math.floor(this.us);
+    if (this.isLive) this.us = Math.floor(this.us);
     this.#running = false;
     this.ambient = false;
     this.#searching = null;
@@ -467,7 +463,7 @@ export class Playhead {
   }
 
   get #isRunningLive(): boolean {
-    return this.playing && this.pace === 'live';
+    return this.playing && this.isLive;
   }
 
   /** Live counts real time from here, and does not sit out the delay of an idle frame. */
@@ -482,9 +478,8 @@ export class Playhead {
 
   #schedule(): void {
     if (this.#stopFrame !== null) return;
-    const isLive = this.pace === 'live';
     const { trace, showsBackground } = this.#options;
-    const delayInMs = isLive
+    const delayInMs = this.isLive
       ? this.#live.frameDelayInMs(trace, this.us, this.speed, showsBackground?.() ?? false)
       : 0;
     this.isIdle = delayInMs > 0;
@@ -494,7 +489,7 @@ export class Playhead {
       const seconds = Math.max(0, (nowInMs - this.#lastMs) / 1000);
       this.#lastMs = nowInMs;
       // Slow motion must not jump over a message after a slow frame; Live must keep up with real time.
-      this.advance(this.pace === 'live' ? seconds : Math.min(0.1, seconds));
+      this.advance(this.isLive ? seconds : Math.min(0.1, seconds));
       this.#schedule();
     }, delayInMs);
   }
@@ -507,7 +502,6 @@ export class Playhead {
     this.#chooseAmbient();
     const target = this.#targetAfter(seconds);
     if (target <= this.us) return;
-    if (this.pace !== 'live') this.playedSeconds += seconds;
     const stopUs = this.#options.stopBetween?.(this.us, target) ?? null;
     this.#move(stopUs ?? target);
     if (stopUs === null) this.#changed();
@@ -516,8 +510,7 @@ export class Playhead {
 
   #targetAfter(seconds: number): number {
     const { frontierUs } = this.#options.trace;
-    if (this.pace === 'live') return this.#live.advance(this.us, seconds * 1_000_000, this.speed, frontierUs);
-    if (this.mode === 'ratio') return Math.min(frontierUs, this.us + seconds * this.speed * 1_000_000);
+    if (this.isLive) return this.#live.advance(this.us, seconds * 1_000_000, this.speed, frontierUs);
     // A lesson's step keeps its reading time and the length of its motion, even if the cluster is idle.
     const lastStep = this.#storySteps.at(-1);
     const isBeforeLessonStep = lastStep?.kind === 'lesson' && lastStep.standUs > this.us;
@@ -529,7 +522,7 @@ export class Playhead {
     const read = advanceAtReadingPace(
       {
         storySteps: this.#storySteps,
-        secondsOf: (storyStep) => (this.#options.secondsOf?.(storyStep) ?? 0) * this.hopInSeconds,
+        secondsOf: (storyStep) => this.#options.secondsOf?.(storyStep) ?? 0,
         pace: this.#shown.pace,
         knownUs: frontierUs,
         quiet: frontierUs - this.us >= this.#idleAfterInUs(),
@@ -546,7 +539,7 @@ export class Playhead {
   }
 
   #chooseAmbient(): void {
-    if (this.isReplaying) {
+    if (this.isReplaying || this.isLive) {
       this.ambient = false;
       return;
     }
@@ -570,10 +563,9 @@ export class Playhead {
     const trace = this.#options.trace;
     const aheadInUs = trace.frontierUs - this.us;
     const hops = foregroundHopsAfter(trace, this.us, HOPS_AHEAD);
-    const needInUs =
-      this.mode === 'ratio'
-        ? Math.max(2_000_000, this.speed * 2_000_000) + this.#live.backlogInUs
-        : this.#idleAfterInUs();
+    const needInUs = this.isLive
+      ? Math.max(2_000_000, this.speed * 2_000_000) + this.#live.backlogInUs
+      : this.#idleAfterInUs();
     const enough =
       this.#searching === null
         ? this.#hasEnoughHops(hops, aheadInUs) || aheadInUs >= needInUs + CHUNK_MIN_IN_US
@@ -586,7 +578,7 @@ export class Playhead {
     this.#askedAtUs = trace.frontierUs;
     const missingInUs = this.#searching === null ? needInUs + CHUNK_MIN_IN_US - aheadInUs : this.#chunkInUs;
     // Every run renders the page again, so an idle Live cluster is computed in longer ones.
-    const wantedInUs = this.pace === 'live' ? Math.max(LIVE_CHUNK_IN_US, missingInUs) : missingInUs;
+    const wantedInUs = this.isLive ? Math.max(LIVE_CHUNK_IN_US, missingInUs) : missingInUs;
     const spanInUs = Math.max(CHUNK_MIN_IN_US, Math.min(this.#chunkInUs, Math.ceil(wantedInUs)));
     const eventsMax = this.#isRunningLive ? this.#live.nextBatchSize(aheadInUs, this.speed) : EVENTS_MAX;
     this.#options.run(trace.frontierUs + spanInUs, eventsMax);

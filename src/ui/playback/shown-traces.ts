@@ -14,9 +14,8 @@ const AMBIENT_HOPS = 128;
 export class ShownTraces {
   readonly #trace: TraceWindow;
   readonly #beside: TraceWindow | undefined;
-  #hopInSeconds = 1;
   /** Human pace through the foreground, with what was laid out so far. */
-  pace: PaceMap;
+  readonly pace: PaceMap;
   #ambient: { readonly around: number; readonly pace: PaceMap } | undefined;
   #laidVersion = -1;
   readonly #laidEvents = new Map<TraceWindow, number>();
@@ -36,21 +35,13 @@ export class ShownTraces {
     const fromUs = hops[around - AMBIENT_HOPS]?.atUs ?? 0;
     const toUs = Math.min(frontierUs, hops[around + AMBIENT_HOPS]?.atUs ?? frontierUs);
     const events = this.#shown().flatMap((trace) => trace.eventsBetween(fromUs - 1, toUs));
-    const pace = new PaceMap({ hopInSeconds: this.#hopInSeconds, counts: isHop }, fromUs);
+    const pace = new PaceMap({ counts: isHop }, fromUs);
     pace.extend(
       events.sort((a, b) => a.atUs - b.atUs),
       toUs,
     );
     this.#ambient = { around, pace };
     return pace;
-  }
-
-  setHop(seconds: number): void {
-    this.#hopInSeconds = seconds;
-    this.pace = this.#freshPace();
-    this.#laidVersion = -1;
-    this.#laidEvents.clear();
-    this.layNew();
   }
 
   /** Gives the pace map what the traces have gained; what lost its future is laid anew from there. */
@@ -113,12 +104,11 @@ export class ShownTraces {
   }
 
   #freshPace(): PaceMap {
-    const hopInSeconds = this.#hopInSeconds;
     const trace = this.#trace;
     const beside = this.#beside;
     const shareOf = (event: TraceEvent) =>
       (beside === undefined || trace.eventById(event.id) === event ? trace : beside).shareOf(event.id);
-    return new PaceMap({ hopInSeconds, counts: isForeground, shareOf });
+    return new PaceMap({ counts: isForeground, shareOf });
   }
 }
 

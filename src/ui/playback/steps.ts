@@ -4,7 +4,7 @@ import type { TraceWindow } from '../trace/trace-window.ts';
 /** A step goes to the next message, over all that a request sets going to its answer, or to the next beat of what is told. */
 export type StepSize = 'hop' | 'request' | 'storyStep';
 
-const middleOf = (hop: HopEvent) => hop.atUs + Math.floor((hop.dueAtUs - hop.atUs) / 2);
+export const middleOf = (hop: HopEvent): number => hop.atUs + Math.floor((hop.dueAtUs - hop.atUs) / 2);
 
 /** Instants where a step by messages may stand, sorted: the middle of each one's way. */
 export function messagePoints(trace: TraceWindow): readonly number[] {

@@ -129,16 +129,13 @@ export function usePodStep(pod: string): PodStep | undefined {
     const steps = isRestoring ? [] : story.storySteps(trace);
     return steps.findLast(({ atUs }) => atUs <= us) ?? steps[0];
   });
-  const isReplay = useSessionState((state) => state.replay !== null);
   useLayoutEffect(() => {
-    // A replay has these motions among its own steps.
-    if (isReplay) return undefined;
     session.narrateScene(story);
     return () => session.narrateScene(null);
-  }, [session, story, isReplay]);
+  }, [session, story]);
   const hasStep = step !== undefined;
   useLayoutEffect(() => {
-    if (hasStep && session.state.replay === null) holdBeforeMotion(session);
+    if (hasStep) holdBeforeMotion(session);
   }, [session, hasStep]);
   return step;
 }

@@ -34,11 +34,9 @@ import { detailZoomOf, useViewing, zoomStepOf } from '../canvas/use-viewing.ts';
 import { useReplacedFrame } from '../canvas/use-wall-glide.ts';
 import { arrangementOf } from '../pictures/cluster/layout/cluster-places.ts';
 import { ControlSlots } from '../canvas/overlays/control-slots.tsx';
-import { MessageLegend } from '../canvas/overlays/message-legend.tsx';
 import { isDrawnStep, isStageStep } from '../story/stage-step.ts';
 import css from '../canvas/stage.module.css';
 
-const DEPTH_NAMES = { 1: 'story', 2: 'components', 3: 'wire' } as const;
 /** Panning renders again only after this distance. */
 const CULLING_STEP = 300;
 
@@ -77,7 +75,7 @@ function useHasButtons(isWanted: boolean): boolean {
 }
 
 function Controls({
-  shown: { canvas, cards, hasMoves },
+  shown: { canvas, hasMoves },
   camera,
   isFixed,
 }: {
@@ -90,7 +88,6 @@ function Controls({
   return (
     <>
       <PodFilterBar />
-      {cards.cards.size > 0 && <MessageLegend layout={cards} />}
       {hasZoom && (
         <ZoomControls
           isRow={canvas.hasButtons === true && arrangementOf(canvas) === 'wide'}
@@ -206,7 +203,6 @@ export function Stage(props: StageProps) {
   const { clip } = props;
   const scale = useScreenScale();
   const hasCluster = useSessionState(({ roster }) => roster.length > 0);
-  const depth = useSessionState((state) => state.depth);
   const isLesson = useSessionState(({ place }) => place.kind === 'lesson');
   const step = useStoryStep();
   const isReplayed = isStageStep(step) || isDrawnStep(step);
@@ -221,7 +217,6 @@ export function Stage(props: StageProps) {
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- one tab stop, with arrow keys inside
       tabIndex={0}
       data-canvas
-      data-depth={DEPTH_NAMES[depth]}
       data-form={clip?.form ?? (isReplayed ? 'stage' : `scene-${arrangementOf(unscaled(size, scale))}`)}
       data-lesson={isLesson || clip !== undefined}
       data-compared={props.isCompared}

@@ -30,7 +30,7 @@ export function useFederationClip(hasButtons: boolean): PlayedClip {
     useCallback((trace: TraceWindow, us: number) => read(trace, Math.max(us, standUs)), [read, standUs]),
     'sometimes',
   );
-  const isLive = useSessionState((state) => state.pace === 'live' && state.playing && !state.reducedMotion);
+  const isLive = useSessionState((state) => state.isLive && state.playing && !state.reducedMotion);
   const decidedUs = Math.max(0, ...now.placements.map(({ atUs }) => atUs));
   const isRecent = useAtPlayhead((_, us) => isLive && decidedUs > 0 && us < decidedUs + LIVE_MOTION_IN_US);
   // A lesson keeps the trails of its motion until the next step.

@@ -4,6 +4,7 @@ import type { ActionOutcome } from '../../protocol/preview.ts';
 import { offsetBy, type PlacedCards } from '../diagram/card-offsets.ts';
 import { boundsOf, inflate, type Rect, scaled } from '../diagram/geometry.ts';
 import { useText } from '../kit/i18n.ts';
+import { DETAIL_BELOW_SPEED } from '../playback/detail-loader.ts';
 import { isOpenOnCanvas } from '../session/canvas.ts';
 import { useAtPlayhead, useSession, useSessionState, useStoryStep } from '../session/hooks.ts';
 import { futureColoursOf } from '../widgets/objects/app-colour.ts';
@@ -109,7 +110,8 @@ export function useScene({
   const lessonStep = isAlone ? staged : undefined;
   const step = isStageStep(told) ? ownPictureOf(told, isReplay) : lessonStep;
   const isMoving = useSessionState(
-    ({ pace, speed, reducedMotion }) => pace === 'live' && speed <= MOTION_SPEED_MAX && !reducedMotion,
+    ({ isLive, speed, reducedMotion }) =>
+      isLive && speed >= DETAIL_BELOW_SPEED && speed <= MOTION_SPEED_MAX && !reducedMotion,
   );
   const plan = useMemo(() => new FlightPlan(trace, topology.cardOf), [trace, topology]);
   const flights = isMoving ? plan : undefined;

@@ -2,17 +2,15 @@
 import type { Action } from '../../protocol/action.ts';
 import { isBackgroundAction } from '../../protocol/external-program.ts';
 import type { CurrentStory } from '../narration/current-story.ts';
-import { rootOf } from '../narration/story-step.ts';
 import { afterEngineStep } from '../storage/card-arrangement.ts';
 import { withFaultTarget } from '../trace/fault-target.ts';
 import { withReplayNotes } from '../trace/replay-notes.ts';
 import type { BranchHistory } from './branch-history.ts';
-import { returnToPresent } from './end-replay.ts';
 import { isClusterOnScreen } from './place.ts';
 import type { Core } from './session-core.ts';
 import type { Topology } from './topology.ts';
 
-interface Deps extends Core<'store' | 'engine' | 'trace' | 'clusters' | 'playhead' | 'positions'> {
+interface Deps extends Core<'store' | 'engine' | 'trace' | 'clusters' | 'playhead' | 'player' | 'positions'> {
   readonly story: CurrentStory;
   readonly topology: Topology;
   readonly history: BranchHistory;
@@ -29,7 +27,7 @@ export class ActionRunner {
   run(action: Action): Promise<void> {
     const { store, engine, trace, clusters, playhead, positions, story, topology, history } = this.#deps;
     const state = store.getState;
-    returnToPresent(this.#deps);
+    this.#deps.player.beforeAction();
     // In the overview, the automatic narration follows the cluster of the latest action.
     if (state().allClusters && story.source === null) topology.focus(clusters.concernedBy(action), true);
     const atUs = Math.floor(playhead.destinationUs);
@@ -45,30 +43,17 @@ export class ActionRunner {
       playhead.acted();
       // The user may have rewound while the action was being saved.
       playhead.playedToUs = Math.max(playhead.playedToUs, atUs);
-      if (playhead.isStepping) return engine.request(step, () => this.#showFirstStep(atUs));
       const id = engine.send(step);
       if (!isClusterOnScreen(state())) return id;
       // A real client's request arrives at any moment, and must not overrule Play or Pause.
       const isExternal = action.kind === 'http' || action.kind === 'http-cancel';
-      if (playhead.pace === 'live' || isExternal) playhead.runAfterAction();
-      if (isExternal) return id;
-      if (playhead.pace === 'live' || !state().reducedMotion) playhead.play();
+      if (playhead.isLive || isExternal) playhead.runAfterAction();
+      // The action's chapter may already be loading.
+      if (isExternal || playhead.isReplaying) return id;
+      if (playhead.isLive || !state().reducedMotion) playhead.play();
       return id;
     });
     void sent.then(release, release);
     return sent;
-  }
-
-  /** In Step, goes to the first caption of the action at `atUs`. Returns false until that is computed. */
-  #showFirstStep(atUs: number): boolean {
-    const { store, trace, playhead, story } = this.#deps;
-    if (playhead.awaitsAnswer || trace.frontierUs <= atUs) return false;
-    const steps = story
-      .steps(store.getState())
-      .filter((step) => trace.eventById(rootOf(step) ?? 0)?.atUs === atUs);
-    const latest = Math.max(...steps.map((step) => rootOf(step) ?? 0));
-    const first = steps.find((step) => rootOf(step) === latest);
-    if (first !== undefined && playhead.us === atUs) playhead.seek(first.standUs);
-    return true;
   }
 }

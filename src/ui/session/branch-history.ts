@@ -9,7 +9,6 @@ import {
 } from '../storage/card-arrangement.ts';
 import { withUserBookmark } from '../storage/user-bookmark-list.ts';
 import { branchSwitchedBanner, dismissBanner, showBanner } from './banners.ts';
-import { endReplay } from './end-replay.ts';
 import type { UpdateOf } from './engine-port.ts';
 import { isClusterOnScreen } from './place.ts';
 import type { Core } from './session-core.ts';
@@ -17,7 +16,8 @@ import { freshWorldState } from './state.ts';
 import type { WorldLifecycle } from './world-lifecycle.ts';
 import { permits } from './permissions.ts';
 
-interface Deps extends Core<'store' | 'engine' | 'trace' | 'beside' | 'playhead' | 'positions' | 'saver'> {
+interface Deps
+  extends Core<'store' | 'engine' | 'trace' | 'beside' | 'playhead' | 'player' | 'positions' | 'saver'> {
   readonly world: WorldLifecycle;
 }
 
@@ -55,7 +55,7 @@ export class BranchHistory {
   /** Saves a step, then sends it. `send` returns the command's id. */
   commit(step: SessionStep, send = () => this.#deps.engine.send(step)): Promise<void> {
     const { store, engine, saver, world } = this.#deps;
-    endReplay(this.#deps);
+    if (step.kind !== 'act') this.#deps.player.reset();
     this.#lastActionUs = step.kind === 'act' ? step.atUs : this.lastActionUs;
     this.#hasChanged = this.isChanging || (step.kind !== 'act' && step.kind !== 'rename-branch');
     this.#unsent += 1;
@@ -106,7 +106,7 @@ export class BranchHistory {
 
   async begin(name?: string): Promise<void> {
     const { store, playhead, positions } = this.#deps;
-    endReplay(this.#deps);
+    this.#deps.player.reset();
     playhead.pause();
     positions.markLeft(store.getState().branch);
     store.setState({
@@ -115,12 +115,12 @@ export class BranchHistory {
     });
     await this.commit({ kind: 'begin', atUs: BOOT_UNTIL_US, ...(name === undefined ? {} : { name }) });
     const state = store.getState();
-    if (isClusterOnScreen(state) && permits(state, 'live') && playhead.pace === 'live') playhead.play();
+    if (isClusterOnScreen(state) && permits(state, 'live') && playhead.isLive) playhead.play();
   }
 
   async fork(name: string, atUs?: number, entries: readonly JournalEntry[] = []): Promise<void> {
     const { store, playhead, positions } = this.#deps;
-    endReplay(this.#deps);
+    this.#deps.player.reset();
     playhead.pause();
     positions.markLeft(store.getState().branch);
     await this.commit({ kind: 'fork', atUs: atUs ?? Math.floor(playhead.destinationUs), name });
@@ -129,7 +129,7 @@ export class BranchHistory {
 
   switchBranch(branch: string, keepsPosition: boolean): void {
     const { store, playhead, positions } = this.#deps;
-    endReplay(this.#deps);
+    this.#deps.player.reset();
     playhead.pause();
     if (keepsPosition) positions.markLeft(store.getState().branch);
     void this.commit({ kind: 'switch-branch', branch, untilUs: positions.resumeUs(branch) });

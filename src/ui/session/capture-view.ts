@@ -1,4 +1,5 @@
 /** A view of the trace with its own playhead, for exporting images and videos. */
+import { runStepsOf } from './run-steps.ts';
 import { captionSeconds } from '../narration/current-story.ts';
 import type { FrameSource } from '../playback/frames.ts';
 import { memoryJournal } from '../storage/journal.ts';
@@ -31,14 +32,12 @@ function playheadOf(main: Session): Playhead {
     frames: noFrames,
     // Pictures show what is computed, and ask for no more.
     run: () => undefined,
-    storySteps: () => main.storySteps,
+    storySteps: () => runStepsOf(main),
     secondsOf: (step) => captionSeconds(step, main.state),
   });
   playheads.set(main, made);
   return made;
 }
-
-const SLOW_MOTION = { mode: 'human', speed: 1, isStepping: false, ambient: false } as const;
 
 /** The view of the page now, without what the reader points at. It is in slow motion, unless it has the page's pace. */
 export function openCaptureView(
@@ -47,8 +46,8 @@ export function openCaptureView(
   hasPagePace = false,
 ): CaptureView {
   const playhead = playheadOf(main);
-  const { mode, speed, isStepping, ambient } = hasPagePace ? main.playhead : SLOW_MOTION;
-  playhead.setPace({ mode, speed, isStepping });
+  const isLive = hasPagePace && main.playhead.isLive;
+  playhead.setLive(isLive);
   const view = new Session({
     port: deaf,
     frames: noFrames,
@@ -64,12 +63,13 @@ export function openCaptureView(
       podFilter: null,
       overlay: null,
       replay: null,
+      isLive,
       ...look,
     },
     trace: main.trace,
     playhead,
   });
-  view.tellBy({ storySteps: () => main.storySteps });
+  view.tellBy({ storySteps: () => (isLive ? main.storySteps : runStepsOf(main)) });
   // Only the main session knows who was there at the beginning.
   const follow = (): void =>
     view.set({ ...main.membersAt(playhead.us), playheadUs: Math.floor(playhead.us) });
@@ -79,7 +79,6 @@ export function openCaptureView(
       playhead.playing = moving;
       playhead.place(Math.floor(us), Math.floor(us));
       follow();
-      if (ambient) view.set({ ambient });
     },
     advance: (seconds) => {
       playhead.advance(seconds);

@@ -31,7 +31,7 @@ export function citeShape(
   shape: Pick<Citation, 'shape' | 'label'>,
 ): Citation {
   const { playhead, state } = session;
-  const step = playhead.pace === 'live' ? undefined : storyStepAt(session.storySteps, playhead.us);
+  const step = playhead.isLive ? undefined : storyStepAt(session.storySteps, playhead.us);
   const isOfStep = state.replay !== null || step?.kind === 'motion' || step?.kind === 'lesson';
   if (step !== undefined) {
     playhead.finishMotion();

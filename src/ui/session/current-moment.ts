@@ -39,11 +39,9 @@ export async function currentMomentRecord(
     marks: userBookmarksOnBranch(state),
     moves: state.arrangement.moves,
     made: localProvenance(clusters.wholeOf(trace), atUs),
-    depth: state.depth,
     locale: state.locale,
     lesson: lessonOf(state),
-    // A replay opens the decision by itself.
-    inside: replay === undefined ? decisionPodOf(state) : null,
+    inside: decisionPodOf(state),
     replay,
     mode: permits(state, 'live') ? ('playground' as const) : undefined,
     view: viewOf(state),

@@ -8,12 +8,11 @@ import {
   type RecoveryStage,
   showBanner,
 } from './banners.ts';
-import { endReplay } from './end-replay.ts';
 import type { Core } from './session-core.ts';
 import { rankSuspects, withoutAction } from './suspects.ts';
 import type { WorldLifecycle } from './world-lifecycle.ts';
 
-interface Deps extends Core<'store' | 'engine' | 'trace' | 'playhead' | 'positions' | 'saver'> {
+interface Deps extends Core<'store' | 'engine' | 'trace' | 'playhead' | 'player' | 'positions' | 'saver'> {
   readonly world: WorldLifecycle;
 }
 
@@ -153,7 +152,7 @@ export class EngineRecovery {
   /** Ends the engine, and records where the next boot resumes. */
   #stopEngine(): void {
     const { store, playhead, positions, world } = this.#deps;
-    endReplay(this.#deps);
+    this.#deps.player.reset();
     // During a boot the playhead has no position yet, so the original target stays.
     if (!world.isBooting) {
       positions.markPlayed(store.getState().branch, Math.floor(playhead.playedToUs));

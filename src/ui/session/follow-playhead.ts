@@ -21,9 +21,9 @@ export function followPlayhead(deps: Deps): () => void {
     topology.followPlayhead();
     if (!world.isBooting) detailLoader?.follow();
     const nowMs = options.frames.nowInMs();
-    const { playing, paceMode, speed } = store.getState();
+    const { playing, isLive, speed } = store.getState();
     const isMoving = playing ? playhead.playing : playhead.isInMotion;
-    const isSteady = isMoving && paceMode === playhead.mode && speed === playhead.speed;
+    const isSteady = isMoving && isLive === playhead.isLive && speed === playhead.speed;
     if (isSteady && nowMs - publishedAtMs < PUBLISH_EVERY_MS) return;
     publishedAtMs = nowMs;
     store.setState({
@@ -31,11 +31,8 @@ export function followPlayhead(deps: Deps): () => void {
       playing: playhead.playing,
       ambient: playhead.ambient,
       searching: playhead.isSearching,
-      pace: playhead.pace,
-      paceMode: playhead.mode,
-      hopInSeconds: playhead.hopInSeconds,
+      isLive: playhead.isLive,
       speed: playhead.speed,
-      playedSeconds: playhead.playedSeconds,
     });
     saver.saveSoon(playhead.playing || playhead.isInMotion);
     deps.snapshots.requestSoon();

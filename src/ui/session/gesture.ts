@@ -2,14 +2,10 @@
 import type { Action } from '../../protocol/action.ts';
 import { runningPrompt } from '../trace/terminal-commands.ts';
 import { isOpenOnCanvas } from './canvas.ts';
-import { returnToPresent } from './end-replay.ts';
-import { gestureHosts } from './gesture-host.ts';
-import { lookAhead } from './look-ahead.ts';
 import { openTerminal } from './open-terminal.ts';
 import { permits } from './permissions.ts';
-import { whenEngineIdle } from './run-action-at.ts';
+import { whenApplied } from './player/load-chapter.ts';
 import type { Session } from './session.ts';
-import { promptsAt } from './shared-replay.ts';
 import type { Gesture, SessionState } from './state.ts';
 
 export type { Gesture } from './state.ts';
@@ -41,7 +37,7 @@ const instants = new WeakMap<Session, Set<number>>();
 
 export const isGestureAt = (session: Session, us: number): boolean => instants.get(session)?.has(us) ?? false;
 
-/** Resolves when the action has started and, in slow motion, its replay too. */
+/** Resolves when the action has started and, in slow motion, its chapter too. */
 export function runGesture(session: Session, gesture: Gesture): Promise<void> {
   session.set({ preview: null });
   const signal = session.placeSignal;
@@ -51,32 +47,23 @@ export function runGesture(session: Session, gesture: Gesture): Promise<void> {
   return done;
 }
 
+/** Whether a new chapter starts by itself. An open form shows the result itself. */
+export const startsChapters = (state: SessionState): boolean =>
+  offersGestures(state) && state.slowMotion && !isOpenOnCanvas(state, 'form');
+
 async function run(session: Session, { action, isInstant }: Gesture, signal: AbortSignal): Promise<void> {
-  const { playhead } = session;
-  const host = gestureHosts.get(session);
+  const { playhead, player } = session;
   // The inspector also has gestures in a lesson, which has its own pace and no prompt.
-  const isOnScene = offersGestures(session.state);
-  if (!isOnScene) openTerminal(session, { focus: false });
-  // An open form shows the result itself. If Replay cannot be loaded, the action still runs.
-  const replay =
-    isOnScene && session.state.slowMotion && !isOpenOnCanvas(session.state, 'form') && !isInstant
-      ? await host?.loadReplay().catch(() => undefined)
-      : undefined;
+  if (!offersGestures(session.state)) openTerminal(session, { focus: false });
   if (signal.aborted) return;
   await session.whenCurrent(action, async () => {
-    returnToPresent(session);
+    if (action.kind === 'kubectl') player.finishCommand('t1');
+    player.beforeAction();
     const atUs = Math.floor(playhead.destinationUs);
-    const earlierPrompts = promptsAt(session.wholeTrace, atUs).length;
     instants.set(session, (instants.get(session) ?? new Set<number>()).add(atUs));
     await session.act(inFreeTerminal(session, action, atUs));
-    const isHeld = replay !== undefined && playhead.playing;
-    if (isHeld) playhead.pause();
-    await whenEngineIdle(session);
-    await lookAhead(session, atUs + 1, () => false);
     if (signal.aborted) return;
-    const prompt = promptsAt(session.wholeTrace, atUs).slice(earlierPrompts).at(-1);
-    if (prompt !== undefined) await replay?.(session, prompt, { isFirstRun: true });
-    if (isHeld && session.state.replay === null) playhead.play();
+    await (startsChapters(session.state) && !isInstant ? player.playLatest() : whenApplied(session));
   });
 }
 

@@ -1,8 +1,7 @@
-/** Finds the latest action in the trace, for a replay to start from. */
+/** Finds the latest action in the trace. */
 import type { NoteEvent } from '../../protocol/trace.ts';
 import { bookmarksOf } from '../playback/bookmarks.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
-import type { Replay } from './state.ts';
 
 /** A save in the editor and Ctrl-C belong to the command that was running. */
 function continuedBy(trace: TraceWindow, action: NoteEvent): NoteEvent {
@@ -21,15 +20,4 @@ export function latestActionAt(trace: TraceWindow, us: number): NoteEvent | unde
   );
   const note = mark && trace.eventById(mark.event);
   return note?.kind === 'note' ? continuedBy(trace, note) : undefined;
-}
-
-/** The note of a fault, or the line of a command. Other actions have neither. */
-export const promptOf = (trace: TraceWindow, action: NoteEvent): Replay['prompt'] | undefined =>
-  action.code === 'root.fault' && action.cause === 0
-    ? action
-    : trace.effectsOf(action.id).find((event) => event.kind === 'log');
-
-export function latestPromptAt(trace: TraceWindow, us: number): Replay['prompt'] | undefined {
-  const action = latestActionAt(trace, us);
-  return action && promptOf(trace, action);
 }

@@ -13,10 +13,9 @@ export const showsOwnController = (state: SessionState): boolean =>
 export const usesDrawer = (state: SessionState): boolean =>
   (isOpenOnCanvas(state, 'inside') && !(showsOwnController(state) && state.place.kind !== 'lesson')) ||
   viewOf(state) === 'architecture' ||
-  // A replay opens the decision by itself, and must not take the terminal away from the user.
-  (state.canvas.kind === 'decision' && state.replay === null) ||
+  state.canvas.kind === 'decision' ||
   state.compare !== null ||
-  (state.depth === 1 && permits(state, 'story')) ||
+  permits(state, 'story') ||
   isPresentationLayout(state);
 
 const needsRoom = (state: SessionState): boolean =>
@@ -65,7 +64,7 @@ export function openTable(session: Session, tableResource: string): void {
   openPanel(session, 'resources');
 }
 
-/** Shows the terminal at any depth and, unless `focus` is false, puts the cursor in it. */
+/** Shows the terminal and, unless `focus` is false, puts the cursor in it. */
 export function openTerminal(session: Session, { focus = true } = {}): void {
   openPanel(session, 'terminal');
   if (focus) focusTerminal();

@@ -13,7 +13,7 @@ export type Permission =
   | 'reset'
   /** Two branches side by side. */
   | 'compare'
-  /** The Architecture view, the choice of depth, the problem list and the outage view. */
+  /** The Architecture view, the problem list and the outage view. */
   | 'allViews'
   /** Every shortcut, and the keys of a presentation remote. */
   | 'allKeys'
@@ -31,9 +31,9 @@ export type Permission =
   | 'diagnosis'
   /** Marked root causes and suggested fixes, which would give away a lab's solution. */
   | 'solutions'
-  /** The layout and pace of a story: a caption at every pace, and the panels in a drawer at Story depth. */
+  /** The layout of a lesson: a large caption, and the panels in a drawer. */
   | 'story'
-  /** The cluster runs in real time until the user chooses another pace. */
+  /** The cluster runs in real time between the chapters. */
   | 'live'
   /** Changing the cluster on the canvas, and folding the terminal to make room for that. */
   | 'gestures'

@@ -1,16 +1,15 @@
+import { permits } from './permissions.ts';
 import { showsCluster } from './place.ts';
 import type { Session } from './session.ts';
 import { cardsClosed, type SessionState } from './state.ts';
 
-/**
- * Whether the page shows only the canvas, the caption and the steps. Going deeper while presenting brings back
- * the whole page, except for Components in a lesson, which a step may ask for.
- */
-export const isPresentationLayout = ({ presenting, depth, compare, place }: SessionState): boolean =>
-  presenting !== null &&
-  showsCluster({ place }) &&
-  compare === null &&
-  (depth === 1 || (depth === 2 && place.kind === 'lesson'));
+/** Whether the page shows only the canvas, the prompt and the player. */
+export const isPresentationLayout = ({ presenting, compare, place }: SessionState): boolean =>
+  presenting !== null && showsCluster({ place }) && compare === null;
+
+/** A lesson or Present, where the picture has the whole window and few details. */
+export const showsStoryLayout = (state: SessionState): boolean =>
+  permits(state, 'story') || isPresentationLayout(state);
 
 /** For this tab, over reloads: the next visit begins as the reader likes it. */
 function setTemporarily(session: Session, change: Partial<SessionState>): void {
@@ -19,14 +18,13 @@ function setTemporarily(session: Session, change: Partial<SessionState>): void {
   session.isLending = false;
 }
 
-/** Starts or ends Present. Ending it restores the depth, theme and text size. */
+/** Starts or ends Present. Ending it restores the theme and text size. */
 export function togglePresenting(session: Session): void {
-  const { presenting, depth, textSize, theme, canvas } = session.state;
+  const { presenting, textSize, theme, canvas } = session.state;
   if (presenting !== null)
     return session.set({ ...presenting.before, ...cardsClosed(canvas), presenting: null });
   setTemporarily(session, {
-    presenting: { before: { depth, textSize, theme }, sinceMs: Date.now() },
-    depth: 1,
+    presenting: { before: { textSize, theme }, sinceMs: Date.now() },
     textSize: 'large',
   });
 }

@@ -16,11 +16,10 @@ const shared = (state: SessionState) => ({
   clusters: state.clusters,
   cluster: state.cluster,
   allClusters: state.allClusters,
-  depth: state.depth,
   showSystem: state.showSystem,
   // A paused playhead tells a new view nothing.
   playheadUs: state.playheadUs,
-  pace: state.pace,
+  isLive: state.isLive,
   speed: state.speed,
   theme: state.theme,
   locale: state.locale,

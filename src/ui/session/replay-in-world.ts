@@ -4,7 +4,6 @@ import type { Action, JournalEntry } from '../../protocol/action.ts';
 import { openPreset } from './places/open-cluster.ts';
 import type { Session } from './session.ts';
 import { withAddOnOf } from '../storage/worlds.ts';
-import { setPace } from './pace.ts';
 import { runningCommandsAt, skipToResult } from './skip.ts';
 
 /** What makes or changes objects. */
@@ -40,9 +39,9 @@ async function finishCommand(session: Session): Promise<void> {
   if (prompt !== undefined) await skipToResult(session, prompt);
 }
 
-/** Opens another world, repeats this one's commands there, and continues at the same pace once they have finished. */
+/** Opens another world, repeats this one's commands there, and continues in Live once they have finished. */
 export async function replayInWorld(session: Session, world: string): Promise<void> {
-  const { branch, branches, pace } = session.state;
+  const { branch, branches } = session.state;
   const journal = branches.find(({ id }) => id === branch)?.journal ?? [];
   const acts = actionsToReplay(journal);
   if (!(await openPreset(session, withAddOnOf(session.state.world, world)))) return;
@@ -50,7 +49,7 @@ export async function replayInWorld(session: Session, world: string): Promise<vo
   const isFresh =
     (session.state.branches.find(({ id }) => id === session.state.branch)?.journal.length ?? 0) === 0;
   // A world that was visited before keeps its own history.
-  if (!isFresh) return setPace(session, pace);
+  if (!isFresh) return session.player.leave();
   session.playhead.pause();
   session.playhead.seek(BOOT_UNTIL_US);
   for (const [i, { atUs, action }] of acts.entries()) {
@@ -64,5 +63,5 @@ export async function replayInWorld(session: Session, world: string): Promise<vo
     session.playhead.seek(toUs);
   }
   await finishCommand(session);
-  if (!signal.aborted) setPace(session, pace);
+  if (!signal.aborted) session.player.leave();
 }

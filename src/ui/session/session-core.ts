@@ -5,6 +5,7 @@ import type { SessionSaver } from '../storage/session-saver.ts';
 import type { Clusters } from '../trace/clusters/clusters.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import type { EngineConnection } from './engine-connection.ts';
+import type { Player } from './player/player.ts';
 import type { SessionOptions } from './session-options.ts';
 import type { SessionStore } from './state.ts';
 
@@ -17,6 +18,7 @@ interface SessionCore {
   readonly beside: TraceWindow;
   readonly clusters: Clusters;
   readonly playhead: Playhead;
+  readonly player: Player;
   readonly positions: BranchPositions;
   /** Null in a view that borrows its playhead. */
   readonly detailLoader: TrafficDetailLoader | null;

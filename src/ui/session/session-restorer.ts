@@ -1,14 +1,13 @@
 /** Restores the saved session when storage responds, however late. */
 import type { MergeEffect } from '../storage/storage-merge.ts';
 import { dismissBanner, restoreSessionBanner, showBanner, storageWaitingBanner } from './banners.ts';
-import { endReplay } from './end-replay.ts';
 import type { InputGate } from './input-gate.ts';
 import { isPlaceReady } from './place.ts';
 import type { Core } from './session-core.ts';
 import type { SessionSwitcher } from './session-switcher.ts';
 import type { WorldLifecycle } from './world-lifecycle.ts';
 
-interface Deps extends Core<'store' | 'playhead'> {
+interface Deps extends Core<'store' | 'playhead' | 'player'> {
   readonly world: WorldLifecycle;
   readonly gate: InputGate;
   readonly switcher: SessionSwitcher;
@@ -22,7 +21,7 @@ export function restoreSession(deps: Deps, effect: MergeEffect): void {
   dismissBanner(store, storageWaitingBanner.id);
   if (effect.kind === 'same') return switcher.updateLinkBanner();
   if (effect.kind === 'beside') return switcher.onInactiveSession(effect.name);
-  endReplay(deps);
+  deps.player.reset();
   const { isReady } = world;
   const plays = playhead.playing;
   if (isReady) playhead.pause();

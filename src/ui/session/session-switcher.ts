@@ -1,7 +1,6 @@
 /** Loads a saved session into the page, and switches between sessions: shared links, other worlds, and back. */
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import { RELEASE } from '../../protocol/release.ts';
-import { settingsFor } from '../playback/pace-settings.ts';
 import { withAppendedRun } from '../storage/appended-run.ts';
 import { branchRegistryOf } from '../storage/branch-registry.ts';
 import { DEFAULT_ARRANGEMENT } from '../storage/card-arrangement.ts';
@@ -22,7 +21,6 @@ import {
   showBanner,
   worldChangedBanner,
 } from './banners.ts';
-import { endReplay } from './end-replay.ts';
 import type { InputGate } from './input-gate.ts';
 import type { PreparedRun } from './prepared.ts';
 import type { Core } from './session-core.ts';
@@ -32,7 +30,16 @@ import { permits } from './permissions.ts';
 
 interface Deps
   extends Core<
-    'options' | 'store' | 'engine' | 'trace' | 'beside' | 'clusters' | 'playhead' | 'positions' | 'saver'
+    | 'options'
+    | 'store'
+    | 'engine'
+    | 'trace'
+    | 'beside'
+    | 'clusters'
+    | 'playhead'
+    | 'player'
+    | 'positions'
+    | 'saver'
   > {
   readonly world: WorldLifecycle;
   readonly gate: InputGate;
@@ -82,17 +89,12 @@ export class SessionSwitcher {
 
   /** Everything that is saved besides the steps. */
   position(): SessionPosition {
-    const { store, trace, clusters, playhead, positions, world } = this.#deps;
-    const { branch, bookmarks, arrangement, replay } = store.getState();
-    // A reload during a replay resumes at now.
-    const current = replay?.returnPace ?? playhead;
-    // The saved pace is that of lessons: the Playground always opens in Live.
-    const { mode, speed } = permits(store.getState(), 'live') ? settingsFor('slow', current) : current;
-    const { hopInSeconds } = playhead;
+    const { store, trace, clusters, playhead, player, positions, world } = this.#deps;
+    const { branch, bookmarks, arrangement } = store.getState();
     const { seed, preset, isBooting } = world;
-    // During a boot, the playhead is still at 0.
+    // During a boot, the playhead is still at 0. A reload during a chapter resumes at now.
     const bootUs = isBooting ? (world.resumeAt?.us ?? BOOT_UNTIL_US) : undefined;
-    const playheadUs = bootUs ?? replay?.returnUs ?? Math.floor(playhead.us);
+    const playheadUs = bootUs ?? player.nowUs;
     const appColours = trace.colourLog.saved;
     return {
       ...this.#link,
@@ -102,7 +104,7 @@ export class SessionSwitcher {
       playheadUs,
       ...positions.snapshot(branch),
       bookmarks,
-      pace: { mode, hopInSeconds, speed },
+      pace: { mode: 'human', hopInSeconds: 1, speed: playhead.speeds.story },
       ...(arrangement === DEFAULT_ARRANGEMENT ? {} : { arrangement }),
       ...(appColours && { appColours }),
       // A run that is still being computed has no fingerprint yet.
@@ -194,11 +196,9 @@ export class SessionSwitcher {
     showBanner(store, otherTabBanner(go));
   }
 
-  /** The Playground keeps its own pace, whichever one the session was saved with. */
+  /** Only the speed of stories is saved. Earlier releases also saved a ratio to real time, and a time per message. */
   #restorePace(pace: SessionPosition['pace']): void {
-    const { store, playhead } = this.#deps;
-    if (pace === undefined) return;
-    playhead.setPace(permits(store.getState(), 'live') ? { hopInSeconds: pace.hopInSeconds } : pace);
+    if (pace?.mode === 'human') this.#deps.playhead.speeds.story = pace.speed / pace.hopInSeconds;
   }
 
   /** Drops the state that belongs to the session on screen. */
@@ -237,7 +237,7 @@ export class SessionSwitcher {
     const { store, playhead, saver, world } = this.#deps;
     const { seed, preset, playheadUs, playedTo } = moment.saved.place;
     if (seed !== world.seed || preset !== world.preset) return this.openShared(moment);
-    endReplay(this.#deps);
+    this.#deps.player.reset();
     playhead.pause();
     const position = this.position();
     const added: SavedSession = {
@@ -282,7 +282,7 @@ export class SessionSwitcher {
       return void (await this.#switchTo(sessionNameOf(run), this.#freshPosition(run.preset), {
         added: [run, name],
       }));
-    endReplay(this.#deps);
+    this.#deps.player.reset();
     playhead.pause();
     const place = this.position();
     store.setState({ engine: 'starting' });
@@ -357,7 +357,7 @@ export class SessionSwitcher {
     { fallback, returnTo, saveAs, added }: SwitchOptions = {},
   ): Promise<SavedSession | null> {
     const { store, playhead, saver, world } = this.#deps;
-    endReplay(this.#deps);
+    this.#deps.player.reset();
     playhead.pause();
     const onExchanged = (next: SavedSession | null) => {
       this.unload();

@@ -6,7 +6,6 @@ import type { EventId } from '../../protocol/ids.ts';
 import { isStudentAction } from '../../protocol/lab.ts';
 import { CurrentStory, captionSeconds } from '../narration/current-story.ts';
 import type { StorySource, StoryStep } from '../narration/story-step.ts';
-import { storyOf } from '../narration/story.ts';
 import { BranchPositions } from '../playback/branch-positions.ts';
 import { TrafficDetailLoader } from '../playback/detail-loader.ts';
 import { Playhead } from '../playback/playhead.ts';
@@ -41,6 +40,7 @@ import { InputGate, type InputHandler } from './input-gate.ts';
 import type { Input } from './input.ts';
 import { Inspection, selectedEventId } from './inspection.ts';
 import { labRulesOf, showsOwnCluster } from './place.ts';
+import { Player } from './player/player.ts';
 import { prefetchRun } from './prefetch-run.ts';
 import type { PreparedRun } from './prepared.ts';
 import type { SessionOptions } from './session-options.ts';
@@ -57,8 +57,6 @@ import { type Permission, permits } from './permissions.ts';
 
 export const FIRST_POD_COMMAND = 'kubectl run web --image=nginx:1.27';
 
-const NO_STEPS: readonly StoryStep[] = [];
-
 export class Session {
   readonly store: SessionStore;
   /** The session whose place this one's links change. Usually it is this one. */
@@ -69,6 +67,7 @@ export class Session {
   readonly beside = new TraceWindow();
   readonly clusters = new Clusters();
   readonly playhead: Playhead;
+  readonly player: Player;
   readonly draftScope: string | undefined;
   readonly connectAnother: SessionOptions['port']['connectAnother'];
   readonly prepared: SessionOptions['prepared'];
@@ -103,7 +102,8 @@ export class Session {
     this.prefetch = (entrance, step) => prefetchRun(options, entrance, step);
     this.trace = options.trace ?? new TraceWindow();
     this.playhead = options.playhead ?? this.#createPlayhead(options);
-    const { store, trace, beside, clusters, playhead } = this;
+    this.player = new Player(this);
+    const { store, trace, beside, clusters, playhead, player } = this;
     const engine = new EngineConnection(options.port, trace);
     const story = new CurrentStory(trace);
     const positions = new BranchPositions(playhead);
@@ -133,6 +133,7 @@ export class Session {
       beside,
       clusters,
       playhead,
+      player,
       positions,
       detailLoader,
       saver,
@@ -167,6 +168,7 @@ export class Session {
     this.#recovery = recovery;
     this.#snapshots = snapshots;
     this.close = followPlayhead(all);
+    if (options.playhead === undefined) player.start();
     const tracesAhead = new TracesAhead();
     options.port.onUpdate((received) => {
       const update = tracesAhead.resolve(received);
@@ -183,7 +185,6 @@ export class Session {
       trace: this.trace,
       beside: this.beside,
       storySteps: () => this.storySteps,
-      besideStorySteps: () => (this.state.compare === null ? [] : storyOf(this.beside, this.state.depth)),
       secondsOf: (step) => source()?.secondsOf?.(step) ?? captionSeconds(step, this.state),
       playsMotions: () => !this.state.reducedMotion,
       showsBackground: () =>
@@ -223,7 +224,10 @@ export class Session {
   #keepFromUs(): number {
     const { state, trace, playhead } = this;
     const isNeededWhole =
-      state.place.kind === 'lesson' || state.overlay !== null || this.#story.activeSource(state) !== null;
+      state.place.kind === 'lesson' ||
+      state.overlay !== null ||
+      playhead.isReplaying ||
+      this.#story.activeSource(state) !== null;
     return isNeededWhole && trace.events.length < LIMITS.eventsOnPage ? 0 : Math.floor(playhead.us);
   }
 
@@ -238,11 +242,12 @@ export class Session {
 
   #applyLinkView(view: SharedMoment['view']): void {
     // A short code carries no view settings.
-    const defaults = view.depth === undefined ? this.state : initialState;
+    const defaults = view.locale === undefined ? this.state : initialState;
     const {
       view: kind = viewOf(defaults),
       layer = layerOf(this.state),
       inside: pod = decisionPodOf(this.state),
+      depth: _depth,
       mode: _mode,
       lesson: _lesson,
       ...settings
@@ -550,7 +555,7 @@ export class Session {
 
   // Narration
 
-  /** Sets the source of the story steps. Null returns to the automatic narrator. */
+  /** Sets the lesson that supplies the story steps, or null. */
   tellBy(source: StorySource | null): void {
     this.#story.setSource(source);
     this.playhead.told();
@@ -563,11 +568,7 @@ export class Session {
   }
 
   get storySteps(): readonly StoryStep[] {
-    const { state } = this;
-    // The lesson's own steps replace the narrator's, which would read the whole setup in vain.
-    const isInVain =
-      state.place.kind === 'lesson' && state.placeStatus.kind === 'loading' && this.#story.source === null;
-    return isInVain ? NO_STEPS : this.#story.steps(state);
+    return this.#story.steps(this.state);
   }
 
   // Selection, map and banners

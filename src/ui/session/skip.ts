@@ -3,7 +3,6 @@ import type { LogEvent } from '../../protocol/trace.ts';
 import { commandsIn, runningPrompt, type TerminalCommand } from '../trace/terminal-commands.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { nothingFoundBanner } from './banners.ts';
-import { endReplay } from './end-replay.ts';
 import { lookAhead } from './look-ahead.ts';
 import type { Session } from './session.ts';
 
@@ -38,9 +37,9 @@ function seekForward({ playhead }: Session, event: LogEvent | undefined): void {
   if (event !== undefined && event.atUs > playhead.us) playhead.seek(event.atUs);
 }
 
-/** Goes to the command's exit or, if it does not exit soon, to its next output. The pace stays as it is. */
+/** Goes to the command's exit or, if it does not exit soon, to its next output. */
 export async function skipToResult(session: Session, prompt: LogEvent): Promise<void> {
-  endReplay(session);
+  if (session.state.replay !== null) session.player.leave();
   const fromUs = session.playhead.us;
   const result = () =>
     exitOf(session, prompt) ?? commandOf(session, prompt)?.output.find(({ atUs }) => atUs > fromUs);
@@ -52,17 +51,17 @@ export async function skipToResult(session: Session, prompt: LogEvent): Promise<
 
 /**
  * Goes to the latest instant that was shown, and finishes a command that is waiting there. If the playhead is
- * already there and no command is waiting, Live resumes and the other paces go one step forward.
+ * already there and no command is waiting, Live resumes and a story goes one step forward.
  */
 export async function goToLatest(session: Session): Promise<void> {
-  if (session.state.replay !== null) return endReplay(session);
+  if (session.state.replay !== null) return session.player.leave();
   const { playhead } = session;
   const wasInPast = playhead.isInPast;
   playhead.seek(playhead.playedToUs);
-  if (playhead.pace === 'live') playhead.play();
+  if (playhead.isLive) playhead.play();
   const prompt = runningCommandsAt(session.wholeTrace, playhead.us).at(-1);
   if (prompt === undefined) {
-    if (!wasInPast && playhead.pace !== 'live') playhead.step(1, 'storyStep');
+    if (!wasInPast && !playhead.isLive) session.player.step(1);
   } else if (!wasInPast) await skipToResult(session, prompt);
   else if (await computeExit(session, prompt)) seekForward(session, exitOf(session, prompt));
 }

@@ -14,16 +14,13 @@ import type {
   RosterEntry,
 } from '../../protocol/update.ts';
 import { type CardArrangement, DEFAULT_ARRANGEMENT } from '../storage/card-arrangement.ts';
-import type { Expansion } from '../storage/shared-moment.ts';
 import type { UserBookmark } from '../storage/user-bookmark.ts';
 import type { PauseCondition } from '../playback/pause-conditions.ts';
-import type { LogEvent, NoteEvent } from '../../protocol/trace.ts';
-import type { StorySource } from '../narration/story-step.ts';
-import type { Pace, PaceMode, PaceSettings } from '../playback/pace-settings.ts';
+import type { StorySource, StoryStep } from '../narration/story-step.ts';
 import type { Locale, TranslatableText } from '../kit/i18n.ts';
 import { baseOf, type Canvas, CARDS, without } from './canvas.ts';
 import type { Input } from './input.ts';
-import type { Depth } from '../narration/depth.ts';
+import type { Chapter, Prompt } from './player/chapters.ts';
 import type { Place, PlaceStatus } from './place.ts';
 
 export type Theme = 'dark' | 'light';
@@ -78,21 +75,36 @@ export type CanvasView = (typeof CANVAS_VIEWS)[number];
 /** The family of flows that the Architecture view lights. */
 export type ArchitectureLayer = (typeof MAP_LAYERS)[number];
 
-/** A command or fault that is being replayed in slow motion (`replay.ts`). */
+/** The state of `player/player.chart.ts`. `loading` and `playing` are those of a chapter. */
+export type PlayerStatus = 'lesson' | 'live' | 'skipping' | 'loading' | 'playing' | 'scene';
+
+export interface PlayerState {
+  readonly status: PlayerStatus;
+  /** Oldest first. */
+  readonly played: readonly Chapter[];
+  readonly waiting: readonly Chapter[];
+}
+
+/** The chapter on screen. */
 export interface Replay {
-  /** The typed line, or the fault's note. */
-  readonly prompt: LogEvent | NoteEvent;
-  /** Its `root.action` or `root.fault` note. */
+  readonly prompt: Prompt;
+  /** The action's note. */
   readonly root: EventId;
-  /** Where the playhead returns to: now, unless there is a `returnView`. */
-  readonly returnUs: number;
-  readonly returnPace: PaceSettings;
-  readonly wasPlaying: boolean;
-  /** What the canvas showed before a replay that returns to where it was started. */
-  readonly returnView?: Pick<SessionState, 'canvas' | 'subjects'>;
-  /** The action has just run, so the replay returns to its result. */
-  readonly isFirstRun?: boolean;
-  readonly story: StorySource & { readonly expansions: readonly Expansion[] };
+  readonly story: StorySource & { readonly chapter: Chapter; readonly steps: readonly StoryStep[] };
+  /** The instant from which its first step comes. */
+  readonly fromUs: number;
+  /** Where a lesson goes on afterwards. Elsewhere, the player returns to the furthest instant played. */
+  readonly returnUs?: number | undefined;
+  /** What the canvas showed before, if it comes back. */
+  readonly returnView?: Pick<SessionState, 'canvas' | 'subjects'> | undefined;
+}
+
+/** What Next has skipped in Live. */
+export interface Skip {
+  readonly fromUs: number;
+  readonly toUs: number;
+  /** An object's key or `terminal`, if anything has changed. */
+  readonly changed: string | undefined;
 }
 
 /** What a control on the canvas does. `gesture.ts` runs it. */
@@ -134,7 +146,7 @@ export type BannerAction =
   | { readonly kind: 'compare'; readonly branch: string };
 
 /** Choices of the reader that presenting changes for a while. */
-export type DisplaySettings = Pick<SessionState, 'depth' | 'textSize' | 'theme'>;
+export type DisplaySettings = Pick<SessionState, 'textSize' | 'theme'>;
 
 export interface Presenting {
   /** What the reader gets back afterwards. */
@@ -179,13 +191,13 @@ export interface SessionState {
   readonly frontierUs: number;
   /** Where the playhead was placed when the world finished booting. */
   readonly openedAtUs: number;
-  readonly paceMode: PaceMode;
-  readonly hopInSeconds: number;
   readonly speed: number;
-  readonly playedSeconds: number;
-  /** Mirrors the playhead, like the fields above. Change it with `setPace`. */
-  readonly pace: Pace;
+  /** Mirrors the playhead, like the fields above. */
+  readonly isLive: boolean;
+  /** Only the player changes these three. */
+  readonly player: PlayerState;
   readonly replay: Replay | null;
+  readonly skipped: Skip | null;
   /** In the page's session, only the navigator changes these two. */
   readonly place: Place;
   readonly placeStatus: PlaceStatus;
@@ -193,13 +205,12 @@ export interface SessionState {
   readonly canvas: Canvas;
   /** Whether the views show the cluster's own Pods and objects, such as those in `kube-system`. */
   readonly showSystem: boolean;
-  readonly depth: Depth;
   readonly theme: Theme;
   readonly locale: Locale;
   readonly reducedMotion: boolean;
   /** `large` for a projector: nothing on the page is under 14 px at 1280×720. */
   readonly textSize: 'normal' | 'large';
-  /** A class is watching: at Story nothing is on the page but map, caption and steps, deeper all is in large text. Null = nobody is. */
+  /** A class is watching: nothing is on the page but the picture, the prompt and the player. Null = nobody is. */
   readonly presenting: Presenting | null;
   /** Single-key shortcuts can be switched off. */
   readonly shortcutsOn: boolean;
@@ -207,6 +218,8 @@ export interface SessionState {
   readonly selection: Selection | null;
   /** The Evidence panel's tab or view; null opens Diagnosis if there is a problem, else the first. */
   readonly inspectorTab: InspectorTab | null;
+  /** Evidence is to open on the step's first arrow, once that is drawn. */
+  readonly wantsEvidence: boolean;
   /** A click in the picture has opened the Evidence panel, which takes the terminal's room until that is asked for. */
   readonly isTerminalAside: boolean;
   /** The chain in which the user last clicked, and the subject to which the click led. */
@@ -227,7 +240,7 @@ export interface SessionState {
   readonly axis: { readonly fromUs: number; readonly toUs: number } | null;
   /** False in embeds, exports, labs and other secondary sessions. */
   readonly isMainSession: boolean;
-  /** A gesture plays its replay at once. */
+  /** A new chapter starts by itself, unless the user is working in the open terminal or editor. */
   readonly slowMotion: boolean;
   /** The gesture that the user is pointing at. */
   readonly preview: Gesture | null;
@@ -237,7 +250,7 @@ export interface SessionState {
   readonly isTerminalFolded: boolean;
   /** Whether the panels are open, outside the Playground. */
   readonly bottomOpen: boolean;
-  /** Takes the place of `bottomOpen` at Story depth and in X-rays, where the panels start closed. */
+  /** Takes the place of `bottomOpen` in lessons and in X-rays, where the panels start closed. */
   readonly drawerOpen: boolean;
   readonly bottomTab: BottomTab;
   /** The tabs that were opened in addition to the permanent ones. */
@@ -317,17 +330,15 @@ export const initialState: SessionState = {
   searching: false,
   frontierUs: 0,
   openedAtUs: 0,
-  paceMode: 'human',
-  hopInSeconds: 1,
   speed: 1,
-  playedSeconds: 0,
-  pace: 'slow',
+  isLive: false,
+  player: { status: 'lesson', played: [], waiting: [] },
   replay: null,
+  skipped: null,
   place: { kind: 'standalone' },
   placeStatus: { kind: 'ready' },
   canvas: { kind: 'cluster' },
   showSystem: false,
-  depth: 2,
   theme: 'dark',
   locale: 'en',
   reducedMotion: false,
@@ -337,6 +348,7 @@ export const initialState: SessionState = {
   ownKeys: {},
   selection: null,
   inspectorTab: null,
+  wantsEvidence: false,
   isTerminalAside: false,
   followedChain: null,
   pinned: false,

@@ -165,7 +165,7 @@ export class WorldLifecycle {
     store.setState({ engine: 'ready', isRestoring: false, openedAtUs: us });
     this.#reportSlowStorage();
     if (!isFresh) this.#reportDifferences(resumeAt);
-    if (this.#playsAfter(resumeAt) && !playhead.isStepping) playhead.play();
+    if (this.#playsAfter(resumeAt)) playhead.play();
     // Seeking makes the engine compute ahead, which the caption for this very instant depends on.
     else playhead.seek(us);
   }
@@ -175,8 +175,7 @@ export class WorldLifecycle {
     const state = store.getState();
     if (!isClusterOnScreen(state)) return false;
     if (resumeAt?.plays !== undefined) return resumeAt.plays;
-    if (permits(state, 'live') && playhead.pace === 'live')
-      return !playhead.isInPast && resumeAt?.isLink !== true;
+    if (permits(state, 'live') && playhead.isLive) return !playhead.isInPast && resumeAt?.isLink !== true;
     return resumeAt === null && !state.reducedMotion;
   }
 

@@ -6,7 +6,8 @@ import type { RunProvenance } from './provenance.ts';
 
 /** The view settings that a link carries. */
 export interface SharedView {
-  readonly depth: Depth;
+  /** Only in links of earlier releases. */
+  readonly depth?: Depth | undefined;
   readonly locale: Locale;
   readonly lesson: string | null;
   readonly inside: string | null;
@@ -29,7 +30,7 @@ export interface SharedReplay {
   readonly atUs: number;
   /** Which of the commands and faults at that instant, from 0. */
   readonly index: number;
-  /** Outermost first. */
+  /** Earlier releases could expand a step. Outermost first. */
   readonly expansions: readonly Expansion[];
 }
 

@@ -1,29 +1,26 @@
-import { Scale } from 'lucide-react';
+import { Route } from 'lucide-react';
 import { Button } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
 import { schedulingCyclesOf } from '../narration/decision/cycles.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../session/hooks.ts';
-import { openDecision } from '../session/open-decision.ts';
+import { followPod } from '../session/open-decision.ts';
+import { isLivePlace } from '../session/place.ts';
 
-/** Opens the scheduling decision of a Pod. There is no button if the trace has none for this object. */
+/** Plays a Pod's whole path. There is no button until the scheduler has seen the Pod. */
 export function DecisionButton({ pod, size }: { readonly pod: string; readonly size: 'small' | 'medium' }) {
   const t = useText();
   const session = useSession();
-  const isFree = useSessionState(
-    ({ place, compare }) => place.kind !== 'lab' && place.kind !== 'lesson' && compare === null,
-  );
-  // A replay cannot go back to before its command.
-  const earliestUs = useSessionState(({ replay }) => replay?.prompt.atUs ?? 0);
+  const isFree = useSessionState(({ place, compare }) => isLivePlace(place) && compare === null);
   const firstUs = useAtPlayhead((trace, us) => {
     const startUs = pod.startsWith('pods/')
       ? schedulingCyclesOf(trace, pod)[0]?.decision.startedAtUs
       : undefined;
     return startUs !== undefined && startUs <= us ? startUs : -1;
   });
-  if (!isFree || firstUs < earliestUs) return null;
+  if (!isFree || firstUs < 0) return null;
   return (
-    <Button size={size} icon={Scale} onClick={() => openDecision(session, pod)}>
-      {t('decision.open')}
+    <Button size={size} icon={Route} onClick={() => followPod(session, pod)}>
+      {t('decision.follow')}
     </Button>
   );
 }

@@ -211,6 +211,20 @@ function Insets({ frame }: { readonly frame: Partial<Frame> }) {
   );
 }
 
+/** Opens the step's first arrow, which a key or a link has asked for. */
+function FirstArrow({ shapes }: { readonly shapes: readonly CitedShape[] }) {
+  const session = useSession();
+  const isWanted = useSessionState(({ wantsEvidence }) => wantsEvidence);
+  useEffect(() => {
+    if (!isWanted) return;
+    session.set({ wantsEvidence: false });
+    const rankOf = ({ label }: CitedShape) => Number.parseInt(label.number, 10) || Number.MAX_SAFE_INTEGER;
+    const [first] = shapes.filter(({ paths }) => paths.length > 0).toSorted((a, b) => rankOf(a) - rankOf(b));
+    if (first !== undefined) openEvidence(session, first.evidence, { shape: first.id, label: first.label });
+  }, [session, shapes, isWanted]);
+  return null;
+}
+
 interface EvidenceLayerProps {
   readonly frame: Partial<Frame>;
   /** The frame's targets are painted as buttons already. */
@@ -232,6 +246,7 @@ export const EvidenceLayer = memo(
     if (!hasPanel) return null;
     return (
       <g data-evidence-layer>
+        {!isOverlay && <FirstArrow shapes={shapes} />}
         {panel === 'open' && !isOverlay && <DrawnFields frame={frame} />}
         {shapes.map((shape) => (
           <ShapeButton key={shape.id} {...{ shape, current }} />

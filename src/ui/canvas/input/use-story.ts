@@ -17,7 +17,7 @@ export function useStory(topology: Topology): Story {
     const read = storyReader({ trace: session.trace, topology });
     return () => {
       const { state, playhead } = session;
-      const isFollowed = hasCaption(state) && state.compare === null && playhead.mode === 'human';
+      const isFollowed = hasCaption(state) && state.compare === null && !playhead.isLive;
       return isFollowed ? read(session.storySteps, playhead.us) : undefined;
     };
   }, [session, topology]);

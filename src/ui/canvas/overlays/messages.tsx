@@ -1,4 +1,4 @@
-/** Messages at their true times, for slow motion and stepping. In Live, only those that are stuck. */
+/** Messages at their true times, in a lesson's step and while time is slowed far down. In Live, only those that are stuck. */
 import { type MouseEvent, useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { observed } from '../../../protocol/evidence.ts';
@@ -17,6 +17,7 @@ import {
 import { useText } from '../../kit/i18n.ts';
 import { hopGroupLabel, isAnswer } from '../../narration/hop-labels.ts';
 import { asLessonStep } from '../../narration/story-step.ts';
+import { DETAIL_BELOW_SPEED } from '../../playback/detail-loader.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { isTraffic } from '../../trace/traffic/traffic-log.ts';
@@ -41,7 +42,6 @@ import { CentredBox, RecordCargo, recordSizeOf, TagCargo } from './cargo-view.ts
 import { Place } from './place.tsx';
 import css from '../stage.module.css';
 
-const DIMMED_OPACITY = 0.15;
 const WIRE_COLOURS: Readonly<Record<string, string>> = {
   http: 'http',
   etcd: 'etcd',
@@ -60,8 +60,6 @@ interface MessageProps {
   readonly hasTrail: boolean;
   readonly isSelected: boolean;
   readonly isCurrent: boolean;
-  /** It has nothing to do with the current story step. */
-  readonly isDimmed: boolean;
   /** The number of the trail that it will leave. */
   readonly number: number | undefined;
 }
@@ -72,7 +70,6 @@ function Message({
   hasTrail,
   isSelected,
   isCurrent,
-  isDimmed,
   number,
 }: MessageProps) {
   const t = useText();
@@ -105,7 +102,7 @@ function Message({
     session.openFaultMenu(selection, event.clientX, event.clientY);
   };
   return (
-    <g className={css.lit} opacity={isDimmed ? DIMMED_OPACITY : undefined}>
+    <g className={css.lit}>
       {/* A line between a node's programs would cross out their names. */}
       <g opacity={hop.wire === 'cri' || hop.wire === 'netlink' || hasTrail ? 0 : hasArrived ? 0.45 : 1}>
         <WireView
@@ -165,16 +162,15 @@ function onlyOf(
   trace: TraceWindow,
   us: number,
   frame: StoryFrame | undefined,
-  isStoryDepth: boolean,
 ): readonly number[] | undefined {
   if (frame === undefined) return undefined;
   const { step, hasOwnMessages } = frame.current;
   if (hasOwnMessages || hasOpenedInside(frame)) return [];
-  // Outside a lesson, a step that names what it draws shows no messages, at any depth.
+  // Outside a lesson, a step that names what it draws shows no messages.
   if (step.kind !== 'lesson' && step.subjects !== undefined) return [];
   // A story's last frame shows the result, not whatever is still on its way.
-  if (step.ending === 'done' && (isStoryDepth ? us <= step.standUs : us === step.standUs)) return [];
-  if (!isStoryDepth || step.kind !== 'lesson') return undefined;
+  if (step.ending === 'done' && us <= step.standUs) return [];
+  if (step.kind !== 'lesson') return undefined;
   // One that has arrived has left its trail, even if it still waits for its response.
   return step.hops.filter((id) => (trace.hopById(id)?.dueAtUs ?? 0) > us);
 }
@@ -191,23 +187,16 @@ export function Messages({ routes, story, onSelectedAt }: MessagesProps) {
   const session = useSession();
   const read = useMemo(() => messageReader(session.trace), [session]);
   const selected = useSessionState(({ selection }) => (selection?.kind === 'hop' ? Number(selection.id) : 0));
-  const isLive = useSessionState((state) => state.pace === 'live');
-  const isStoryDepth = useSessionState((state) => state.depth === 1);
-  // A replay shows only its step's messages too, except at the depth that plays them all.
-  const hidesOthers = useSessionState(({ replay, depth }) => depth === 1 || (replay !== null && depth === 2));
+  const isLive = useSessionState((state) => state.isLive && state.speed >= DETAIL_BELOW_SPEED);
   const isStill = useSessionState((state) => state.reducedMotion);
-  const showsBackground = useSessionState(
-    ({ depth, ambient }) => !isLive && (depth === 3 || (depth === 2 && ambient)),
-  );
   const listed = useStore(heldPictureOf(session), ({ path }) => path);
   const currentAt = (now: number) => captionFocusHop(captionFocusAt(session, now));
   const hopsAt = (now: number) =>
     read(now, {
       isLive: isLive || isTooFastToFollow(session.playhead),
-      showsBackground,
       selected,
       current: currentAt(now),
-      only: onlyOf(session.trace, now, story(), isStoryDepth),
+      only: onlyOf(session.trace, now, story()),
     });
   // It renders only while there are messages.
   const us = useAtPlayhead((_, now) => (hopsAt(now).length > 0 ? now : -1));
@@ -219,7 +208,7 @@ export function Messages({ routes, story, onSelectedAt }: MessagesProps) {
     frame && messages.length > 0 ? trailsAt(session.trace, session.storySteps, frame, routes) : [];
   const bounds = inflate(boundsOf([routes.rectOf('traffic'), ...routes.cards.values()]), 4);
   const cards = frame?.current.cards;
-  const isDimmed = ({ hop }: PlacedMessage) =>
+  const isAside = ({ hop }: PlacedMessage) =>
     cards !== undefined &&
     !asLessonStep(frame?.current.step)?.hops.includes(hop.id) &&
     cards.size > 0 &&
@@ -236,14 +225,13 @@ export function Messages({ routes, story, onSelectedAt }: MessagesProps) {
   return (
     <g aria-label={t('canvas.tokens')} role="group">
       {messages
-        .filter((message) => !(hidesOthers && isDimmed(message)) && !isBesideListed(message))
+        .filter((message) => !isAside(message) && !isBesideListed(message))
         .map((message) => (
           <Message
             key={message.hop.id}
             message={message}
             bounds={bounds}
             hasTrail={trails.some(({ hop, isCurrent }) => !isCurrent && hop === message.hop)}
-            isDimmed={isDimmed(message)}
             number={trails.find(({ hop, isCurrent }) => isCurrent && hop === message.hop)?.number}
             isSelected={message.hop.id === selected}
             isCurrent={message.hop.id === current}

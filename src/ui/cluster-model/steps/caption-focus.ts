@@ -3,7 +3,6 @@ import type { EventId } from '../../../protocol/ids.ts';
 import { storyStepAt } from '../../narration/story-step.ts';
 import type { Session } from '../../session/session.ts';
 import type { SessionState } from '../../session/state.ts';
-import { permits } from '../../session/permissions.ts';
 import { mapElementOf } from '../components/map-element.ts';
 
 const HOP = 'hop:';
@@ -11,7 +10,7 @@ const HOP = 'hop:';
 /**
  * What the caption of an instant speaks of, as the one thing that is lit: a part's id, an object's key, `a~b` for a wire, or `hop:12` while that
  * message is on its way; before it leaves and after it has arrived, who has it. It is the first of a beat's lights that the map shows; what follows
- * there is what else has to do with it. Empty before anything was done, and at Wire, which has no caption.
+ * there is what else has to do with it. Empty before anything was done.
  */
 export function captionFocusAt(session: Session, us: number): string {
   const { state, trace } = session;
@@ -34,9 +33,7 @@ const known = new WeakMap<Session, Known>();
 
 /** The Playground shows no caption in Live. */
 export const hasCaption = (state: SessionState): boolean =>
-  (permits(state, 'story') || state.pace !== 'live') &&
-  state.depth !== 3 &&
-  (state.hasActed || state.place.kind === 'lesson');
+  !state.isLive && (state.hasActed || state.place.kind === 'lesson');
 
 function findCaptionFocus(session: Session, us: number): string {
   const { subjects } = session.state;
@@ -52,9 +49,9 @@ function findCaptionFocus(session: Session, us: number): string {
 function holderOf(session: Session, us: number, light: string): string {
   const hop = session.trace.hopById(Number(light.slice(HOP.length)));
   if (!hop) return '';
-  // At Story depth, Raft stays inside etcd's card, and the runtime is not drawn.
-  if (session.state.depth === 1 && hop.wire === 'cri') return hop.role === 'request' ? hop.from : hop.to;
-  if (us < hop.atUs || (session.state.depth === 1 && hop.wire === 'raft')) return hop.from;
+  // Raft stays inside etcd's card, and the runtime is not drawn.
+  if (hop.wire === 'cri') return hop.role === 'request' ? hop.from : hop.to;
+  if (us < hop.atUs || hop.wire === 'raft') return hop.from;
   return us >= hop.dueAtUs ? hop.to : light;
 }
 
@@ -63,8 +60,8 @@ function isOnMap(session: Session, us: number, key: string): boolean {
   if (key.startsWith(HOP) || key.includes('~')) return true;
   if (key.startsWith('pods/') || key.startsWith('nodes/'))
     return session.trace.objectAt(key, us) !== undefined;
-  const { roster, depth } = session.state;
-  return roster.some(({ id, kind }) => id === key && (depth > 1 || kind !== 'runtime'));
+  const { roster } = session.state;
+  return roster.some(({ id, kind }) => id === key && kind !== 'runtime');
 }
 
 /** The message that is spoken of, or 0. */

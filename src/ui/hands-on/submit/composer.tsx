@@ -14,7 +14,6 @@ import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import { editManifest } from '../../widgets/manifest/open-in-editor.ts';
 import controls from '../controls/controls.module.css';
 import { pointingHandlers, usePreview } from '../controls/gesture-button.tsx';
-import { SlowMotionSwitch } from '../controls/switch.tsx';
 import { FitPicture, FitSheet, useSchedulingCluster } from '../fit/fit-picture.tsx';
 import { fitPoseOf } from '../fit/fit-pose.ts';
 import { draftHeadline } from '../fit/headlines.ts';
@@ -96,7 +95,6 @@ export function Composer() {
           >
             {t('hands.submit')}
           </button>
-          <SlowMotionSwitch />
           <Button
             look="quiet"
             icon={CodeXml}

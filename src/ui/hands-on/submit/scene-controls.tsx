@@ -13,7 +13,6 @@ import { SLOTS } from '../../shapes/poses/cluster-pose.ts';
 import { appStyle, placeIn } from '../controls/box-view.tsx';
 import controls from '../controls/controls.module.css';
 import { GestureButton } from '../controls/gesture-button.tsx';
-import { SlowMotionSwitch } from '../controls/switch.tsx';
 import '../texts.ts';
 import { CONSTRAINTS, podCountOf } from './draft.ts';
 import css from './scene-controls.module.css';
@@ -100,7 +99,6 @@ export function SlotControls({ frame, zoom }: { readonly frame: Frame; readonly 
       <div className={css.card} style={placeIn(frame, SLOTS.submit)}>
         <DraftButton submission={submission} />
         <SubmitButton submission={submission} />
-        <SlowMotionSwitch />
       </div>
       {addNode && <AddNodeButton style={addNode} />}
       {hint && !hasSelection && (
@@ -124,7 +122,6 @@ export function SubmitBar() {
     <div className={css.bar} data-submit-bar>
       <DraftButton submission={submission} />
       <SubmitButton submission={submission} />
-      <SlowMotionSwitch />
       <AddNodeButton />
     </div>
   );

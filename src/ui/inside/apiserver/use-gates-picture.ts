@@ -8,9 +8,7 @@ const STAGE_IN_US = 400_000;
 
 /** How the scene draws a request. Empty if it cannot. */
 export function useGatesPicture(model: RequestModel | null): readonly Direction[] {
-  const isLive = useSessionState(
-    ({ pace, playing, reducedMotion }) => pace === 'live' && playing && !reducedMotion,
-  );
+  const isLive = useSessionState(({ isLive, playing, reducedMotion }) => isLive && playing && !reducedMotion);
   const stage = useAtPlayhead((_, us) => {
     if (model === null) return '';
     return (isLive && STAGES[Math.floor((us - model.request.atUs) / STAGE_IN_US)]) || 'response';

@@ -3,7 +3,6 @@ import { recordOf } from '../../../labs/attempt.ts';
 import { stepsOf } from '../../../protocol/action.ts';
 import type { EnginePort } from '../../session/engine-port.ts';
 import { followPreferences, preferencesOf } from '../../session/follow-preferences.ts';
-import { setPace } from '../../session/pace.ts';
 import type { Session } from '../../session/session.ts';
 import { openWatchedSession } from '../../session/watched-session.ts';
 import { whenReady } from '../../session/when-ready.ts';
@@ -56,7 +55,6 @@ export function openLabSession(
   const stopFollowing = followPreferences(session, page);
   const playheadUs = Math.max(startUs, attempt.endUs, attempt.actions.at(-1)?.atUs ?? 0);
   const place = { ...world, playheadUs, playedTo: {}, bookmarks: [] };
-  setPace(session, 'live');
   void session.start({ saved: { steps: stepsOf(recordOf(lab, attempt.actions)), place }, view: {} });
   let isClosed = false;
   void whenReady(session.store).then(() => isClosed || isRevealed || session.playhead.play());

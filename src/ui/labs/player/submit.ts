@@ -2,8 +2,6 @@
 import { type Grade, gradeOf, regradeRequest } from '../../../labs/attempt.ts';
 import type { Lab } from '../../../labs/format/lab.ts';
 import type { CheckResult } from '../../../protocol/lab.ts';
-import { endReplay } from '../../session/end-replay.ts';
-import { setPace } from '../../session/pace.ts';
 import type { Session } from '../../session/session.ts';
 import { recordGrade } from '../progress/store.ts';
 import { type ConnectEngine, checkByReplay, checkLab } from '../state/check-lab.ts';
@@ -57,8 +55,7 @@ export function submitTask(connect: ConnectEngine, { givesUp = false } = {}): Pr
     const { session, run } = labsStore.getState();
     const lab = currentTask()?.lab;
     if (session === null || lab === undefined) return;
-    endReplay(session);
-    setPace(session, 'live');
+    session.player.leave();
     recordAttempt(session, lab);
     catchUpWithClock();
     const task = taskOf(lab);

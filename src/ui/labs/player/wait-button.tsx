@@ -6,7 +6,6 @@ import { Menu } from '../../kit/menu.tsx';
 import { useIsPhone } from '../../kit/use-is-phone.ts';
 import { useSession } from '../../session/hooks.ts';
 import { lookAhead } from '../../session/look-ahead.ts';
-import { setPace } from '../../session/pace.ts';
 import type { Session } from '../../session/session.ts';
 
 const WAITS_IN_SECONDS = [10, 30, 60, 300] as const;
@@ -14,7 +13,7 @@ const WAITS_IN_SECONDS = [10, 30, 60, 300] as const;
 /** Under heavy traffic the engine computes only so far ahead, so this goes in several steps. */
 async function skipTime(session: Session, durationInUs: number): Promise<void> {
   const { playhead, trace } = session;
-  setPace(session, 'live');
+  session.player.leave();
   const untilUs = Math.floor(playhead.playedToUs) + durationInUs;
   while (playhead.playedToUs < untilUs) {
     const fromUs = playhead.playedToUs;

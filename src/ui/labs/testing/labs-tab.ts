@@ -27,7 +27,6 @@ const SHARED = {
   '../../../labs/catalog.ts': await import('../../../labs/catalog.ts'),
   '../../../labs/format/read-lab.ts': await import('../../../labs/format/read-lab.ts'),
   '../../learn/index/progress-file.ts': await import('../../learn/index/progress-file.ts'),
-  '../../session/pace.ts': await import('../../session/pace.ts'),
   '../player/lab-session.ts': await import('../player/lab-session.ts'),
   '../progress/progress-file.ts': await import('../progress/progress-file.ts'),
   '../state/texts.ts': await import('../state/texts.ts'),

@@ -41,7 +41,6 @@ export function previewStep(session: Session, step: DraftStep): void {
   const form = hasForm ? { ...direction, subjects: expand(direction.subjects) } : { subjects: [] };
   session.set({
     canvas: view === 'cluster' ? withOverlay(canvas, { kind: 'form', direction: form }) : canvas,
-    depth: kind === 'components' ? 2 : 1,
     subjects: expand(hasForm ? direction.subjects : shapeIdsOf(direction)),
   });
 }
@@ -50,9 +49,9 @@ export function previewStep(session: Session, step: DraftStep): void {
 export function useRestoredView(): void {
   const session = useSession();
   useEffect(() => {
-    const { canvas, depth, subjects, branch } = session.state;
+    const { canvas, subjects, branch } = session.state;
     return () => {
-      if (session.state.branch === branch) session.set({ canvas: savedCanvas(canvas), depth, subjects });
+      if (session.state.branch === branch) session.set({ canvas: savedCanvas(canvas), subjects });
     };
   }, [session]);
 }
@@ -93,7 +92,7 @@ export function StepViewFields({ step, forms, onChange }: Props) {
   };
   const others = otherSubjectsOf(step);
   const views: readonly (readonly [string, string])[] = [
-    ...(['cluster', 'components', 'objects'] as const).map((id) => [id, t(`maker.view.${id}`)] as const),
+    ...(['cluster', 'objects'] as const).map((id) => [id, t(`maker.view.${id}`)] as const),
     ...ARCHITECTURE_LAYERS.map((layer) => [`architecture:${layer}`, t(`maker.view.${layer}`)] as const),
     ...(choice === 'custom' ? [['custom', t('maker.view.custom')] as const] : []),
   ];

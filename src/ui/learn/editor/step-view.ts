@@ -2,7 +2,7 @@
 import type { DraftStep } from '../../../lessons/format/lesson-draft.ts';
 
 export interface DraftView {
-  /** `cluster`, `components`, `objects` or `architecture:LAYER`; `custom` for `show`, `xray` and `inside`. */
+  /** `cluster`, `objects` or `architecture:LAYER`; `custom` for `show`, `xray` and `inside`. */
   readonly choice: string;
   readonly subjects: readonly string[];
 }
@@ -12,10 +12,10 @@ export const isDraftInScene = ({ view = 'cluster', xray, inside }: DraftStep): b
   view === 'cluster' && xray === undefined && inside === undefined;
 
 function choiceOf(step: DraftStep): string {
-  const { view = 'cluster', layer = 'control', depth } = step as Readonly<Record<string, string | undefined>>;
+  const { view = 'cluster', layer = 'control' } = step as Readonly<Record<string, string | undefined>>;
   if ('show' in step || 'xray' in step || 'inside' in step) return 'custom';
   if (view === 'architecture') return `architecture:${layer}`;
-  return view === 'cluster' && depth === 'components' ? 'components' : view;
+  return view;
 }
 
 export const draftViewOf = (step: DraftStep): DraftView => ({
@@ -36,7 +36,6 @@ export function withView(step: DraftStep, choice: string): DraftStep {
   } = step;
   const [kind, value] = choice.split(/:(.*)/);
   if (kind === 'architecture') return { ...rest, view: kind, layer: value };
-  if (kind === 'components') return { ...rest, depth: kind };
   return kind === 'objects' ? { ...rest, view: kind } : rest;
 }
 

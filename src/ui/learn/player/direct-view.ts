@@ -86,23 +86,23 @@ const afterStep = (canvas: Canvas, { step }: LessonMoment): Canvas =>
 
 const stepViewOf = (moment: LessonMoment | undefined): LessonStep['view'] => moment?.step.view ?? 'cluster';
 
-const stepDepthOf = (moment: LessonMoment | undefined): 1 | 2 =>
-  (moment?.step.depth ?? 'story') === 'story' ? 1 : 2;
+/** Older lesson files ask for single messages with a depth. */
+const showsEvidence = (moment: LessonMoment | undefined): boolean => moment?.step.depth === 'components';
 
-/** View and depth change only where the lesson changes them, so the learner's own choice lasts until then. */
+/** The view changes only where the lesson changes it, so the learner's own choice lasts until then. */
 export function directView(
   session: Session,
   lesson: Lesson,
   now: LessonMoment | undefined,
   before: LessonMoment | undefined,
 ): void {
-  const [view, depth] = [stepViewOf(now), stepDepthOf(now)];
+  const view = stepViewOf(now);
   const left = before ? afterStep(session.state.canvas, before) : session.state.canvas;
   const cleared = cardsClosed(view === stepViewOf(before) ? left : withView(left, view));
   session.set({
     ...cleared,
     ...(before && { subjects: [] }),
-    ...(depth !== stepDepthOf(before) && { depth }),
+    wantsEvidence: showsEvidence(now) && !showsEvidence(before),
     ...(now && stateOf(session, lesson, now, cleared.canvas)),
   });
 }

@@ -115,7 +115,7 @@ export function continueAfterReading(
     const code = lessonTextCode(lesson, moment.step.text);
     const params = moment.names;
     const text = `${t.say({ code, params })} ${t.say({ code: `${code}.why`, params })}`;
-    return readingSeconds(text) * playhead.hopInSeconds + LOOK_IN_SECONDS;
+    return readingSeconds(text) + LOOK_IN_SECONDS;
   };
 
   const tick = (nowInMs: number): void => {

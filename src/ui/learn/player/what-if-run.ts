@@ -21,7 +21,7 @@ export async function prepareCounterexample(loader: Loader, place: PlaceOf<'coun
     updatePlace(session, 'counterexample', { branch: session.state.branch });
     await loader.run(() => runFirstAction(session, scene));
   } else await showBranch(loader, branch);
-  session.set({ depth: 1, hasActed: true });
+  session.set({ hasActed: true });
 }
 
 export async function openWhatIfRun(session: Session, misconception: string): Promise<void> {

@@ -6,7 +6,6 @@ import { type TranslatableText, translatorFor } from '../../kit/i18n.ts';
 import { withInside, without, withView } from '../../session/canvas.ts';
 import { setArchitecture } from '../../session/change-canvas.ts';
 import { lessonOnBranch } from '../../lesson-state/lesson-branches.ts';
-import { settingsFor } from '../../playback/pace-settings.ts';
 import type { Place } from '../../session/place.ts';
 import { goTo } from '../../session/places/navigator.ts';
 import { beginCluster, showWorld } from '../../session/places/open-cluster.ts';
@@ -50,7 +49,6 @@ function showClusterOf(session: Session, item: ItemOf<'component'>): Promise<boo
     await showWorld(loader, item.world);
     if (item.world !== '') await beginCluster(loader, title);
     else if (lessonOnBranch(session) !== undefined) await copyRun(loader, title);
-    session.playhead.setPace(settingsFor('slow', session.playhead));
   });
 }
 
@@ -63,7 +61,7 @@ export function openComponent(session: Session, { component, view }: ItemOf<'com
   if (part === undefined) return false;
   const under = withView(without(session.state.canvas, 'decision'), 'cluster');
   const canvas = withInside(under, { part, view: currentXrayView(component, view), about: '' });
-  session.set({ depth: 1, hasActed: true, canvas });
+  session.set({ hasActed: true, canvas });
   return true;
 }
 

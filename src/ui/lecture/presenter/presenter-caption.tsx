@@ -1,14 +1,14 @@
 /** The caption below the map while presenting, with the steps and the touch buttons. */
-import { Ellipsis, Play, Radio, Split } from 'lucide-react';
+import { Ellipsis, Play, Split } from 'lucide-react';
 import { useArchitectureCaption } from '../../architecture/caption.ts';
 import { useText } from '../../kit/i18n.ts';
 import { startDetour } from '../../lesson-state/detour.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
-import { useSessionState } from '../../session/hooks.ts';
+import { isArchitectureAlone } from '../../session/canvas.ts';
+import { useSessionState, useStoryStep } from '../../session/hooks.ts';
 import { Player } from '../../panels/player/player.tsx';
 import { PlayerIconButton, StepButtons } from '../../panels/player/step-buttons.tsx';
 import '../../panels/terminal/texts.ts';
-import { useCaptionState } from '../../widgets/caption/caption-state.ts';
 import { type CaptionText, useCaptionText } from '../../widgets/caption/use-caption-text.ts';
 import { itemTitle } from '../playlist/item-title.ts';
 import { PlaylistStage } from '../playlist/playlist-stage.tsx';
@@ -19,7 +19,6 @@ import { presenterCommands, presenterTools } from './presenter-commands.ts';
 import { useKeyLabel } from './presenter-keys.ts';
 import css from './presenter.module.css';
 import { PresenterSteps } from './steps.tsx';
-import { setPace } from '../../session/pace.ts';
 import { Transport } from '../../panels/transport/transport.tsx';
 
 const hasOwnCaption = (run: PlaylistRun): boolean => run.item.kind === 'component' || isCovered(run);
@@ -30,6 +29,8 @@ export function usePresenterCaption(step: StoryStep | undefined): CaptionText {
   const run = useActiveRun();
   const narrated = useCaptionText(step);
   const architecture = useArchitectureCaption();
+  const isChapter = useSessionState(({ replay }) => replay !== null);
+  if (isChapter) return narrated;
   if (run === null || !hasOwnCaption(run)) return architecture ?? narrated;
   const why = 'caption' in run.item ? textIn(run.item.caption, t.locale) : '';
   return { id: `item ${run.index}`, what: itemTitle(run.item, t), why };
@@ -42,27 +43,23 @@ export function PresenterCaption({
   readonly controller: PresenterController;
   readonly hasCallout: boolean;
 }) {
-  const caption = useCaptionState();
   const run = useActiveRun();
   // The link to the diagnosis is left out, because a presentation has no inspector.
-  const text = { ...usePresenterCaption(caption.storyStep), problem: undefined };
+  const text = { ...usePresenterCaption(useStoryStep()), problem: undefined };
   const architecture = useArchitectureCaption();
   const hasSteps = architecture === null && (run === null || !hasOwnCaption(run));
   const isLessonStep = useSessionState(
     ({ place, canvas }) => place.kind === 'lesson' && canvas.kind !== 'decision',
   );
   const hasTools = usePresenterState(controller, (state) => state.hasTools);
-  const isOwnCluster =
-    useSessionState((state) => state.place.kind !== 'lesson' && state.canvas.kind !== 'decision') &&
-    run === null &&
-    architecture === null;
-  const isLive = useSessionState((state) => state.pace === 'live');
-  const buttons = <Buttons controller={controller} offersLive={isOwnCluster && !isLive} />;
+  const isLive = useSessionState((state) => state.isLive) && run === null && architecture === null;
+  const isStory = useSessionState(({ replay, player }) => replay !== null || player.status === 'scene');
+  const buttons = <Buttons controller={controller} />;
   const tools = hasTools && <Tools controller={controller} />;
   // As in the Playground, Live has no caption, and the canvas gets its room.
-  if (isOwnCluster && isLive)
+  if (isLive || isStory)
     return (
-      <Player look="projector" text={null} buttons={buttons}>
+      <Player look="projector" text={isStory ? text : null} buttons={buttons}>
         <Transport />
         {tools}
       </Player>
@@ -75,20 +72,14 @@ export function PresenterCaption({
       hasCallout={hasCallout}
       buttons={buttons}
     >
-      {hasSteps && <PresenterSteps caption={caption} />}
+      {hasSteps && <PresenterSteps />}
       {run !== null && <PlaylistStage run={run} hasPosition={!hasSteps || !isLessonStep} />}
       {tools}
     </Player>
   );
 }
 
-function Buttons({
-  controller,
-  offersLive,
-}: {
-  readonly controller: PresenterController;
-  readonly offersLive: boolean;
-}) {
+function Buttons({ controller }: { readonly controller: PresenterController }) {
   const t = useText();
   const run = useActiveRun();
   const isFirst = useSessionState(
@@ -99,17 +90,14 @@ function Buttons({
   const offersWhatIf = useSessionState(
     ({ place }) => place.kind === 'architecture' && place.cluster === 'sample',
   );
+  // The map and a playlist's items have steps of their own.
+  const hasOwnSteps = useSessionState(
+    (state) => state.isLive && (run !== null || isArchitectureAlone(state)),
+  );
   const onStep = (direction: 1 | -1) => presenterCommands[direction === 1 ? 'next' : 'back'].run(controller);
   const first = { icon: Play, onClick: () => onStep(1), children: t('shell.runPod') };
   return (
     <>
-      {offersLive && !isFirst && (
-        <PlayerIconButton
-          icon={Radio}
-          label={t('transport.backToLive')}
-          onClick={() => setPace(controller.session, 'live')}
-        />
-      )}
       {offersWhatIf && (
         <PlayerIconButton
           icon={Split}
@@ -123,7 +111,12 @@ function Buttons({
         aria-expanded={hasTools}
         onClick={() => controller.store.setState({ hasTools: !hasTools })}
       />
-      <StepButtons onStep={onStep} isAlone={isFirst} instead={isFirst ? first : undefined} />
+      <StepButtons
+        onStep={onStep}
+        isPlain={hasOwnSteps}
+        isAlone={isFirst}
+        instead={isFirst ? first : undefined}
+      />
     </>
   );
 }

@@ -28,13 +28,11 @@ import { hasStep } from '../playlist/show-item.ts';
 import { restartPresentation } from './restart.ts';
 import { hideAnswer, reopenQuestions, revealAnswer } from './reveal.ts';
 import { type PresenterController, eraseDrawing, presentedLesson } from './presenter-controller.ts';
-import { endReplay } from '../../session/end-replay.ts';
 import { openTerminal } from '../../session/open-terminal.ts';
 import { togglePresenting } from '../../session/presenting.ts';
-import { latestActionAt, promptOf } from '../../session/latest-action.ts';
+import { latestPromptAt } from '../../session/player/chapters.ts';
 import type { Session } from '../../session/session.ts';
 import { closeCard } from '../../session/close-card.ts';
-import { stepStory } from '../../session/pace.ts';
 
 /** Something that a key, a clicker, a finger or the speaker's own window can ask for. */
 export interface PresenterCommand {
@@ -60,8 +58,8 @@ function moveStep(controller: PresenterController, direction: 1 | -1): void {
   if (stepArchitecture(session, direction)) return;
   // On the first screen, the clicker presses its only button.
   if (direction === 1 && !session.state.hasActed && session.state.place.kind !== 'lesson')
-    void session.runFirstPod();
-  else stepStory(session, direction);
+    void session.runFirstPod().then(() => session.player.playLatest({ playsOn: false }));
+  else session.player.step(direction);
   if (direction === -1 && lesson !== null) reopenQuestions(session, lesson);
 }
 
@@ -71,7 +69,8 @@ function step(controller: PresenterController, direction: 1 | -1): void {
   controller.store.setState({ hasTools: false });
   if (direction === 1) closeForNext(session);
   // A replay moves through the past of the lesson, whose questions must stay as they are.
-  if (session.state.replay !== null) return stepStory(session, direction);
+  if (session.playhead.isReplaying || session.state.player.status === 'scene')
+    return session.player.step(direction);
   if (isPlaylistLoading(session)) return;
   const run = activeRun(session);
   const isReady = isPlaceReady(session.state);
@@ -86,18 +85,17 @@ function step(controller: PresenterController, direction: 1 | -1): void {
 /** In a playlist, only the current item restarts and the clock keeps running. */
 function restart(controller: PresenterController): void {
   const run = activeRun(controller.session);
-  endReplay(controller.session);
+  if (run !== null || controller.session.state.place.kind === 'lesson') controller.session.player.reset();
   void (run === null ? restartPresentation(controller) : goToItem(controller.session, run, run.index));
 }
 
 /** Replays the latest action and comes back, or ends the replay that is running. */
 async function toggleReplay(session: Session): Promise<void> {
-  if (session.state.replay !== null) return endReplay(session);
-  const { trace, playhead, state } = session;
-  const action = latestActionAt(trace, playhead.us);
-  if (action === undefined || isArchitectureAlone(state)) return;
-  const { startReplay } = await import('../../panels/transport/start-replay.ts');
-  await startReplay(session, promptOf(trace, action) ?? action, { returnsHere: true });
+  if (session.state.replay !== null) return session.player.leave();
+  const { wholeTrace, playhead, state } = session;
+  const prompt = latestPromptAt(wholeTrace, playhead.us);
+  if (prompt !== undefined && !isArchitectureAlone(state))
+    await session.player.play([prompt], { returnsHere: true });
 }
 
 function toggleFullScreen({ session }: PresenterController): void {
@@ -122,7 +120,7 @@ function leave(controller: PresenterController): void {
   if (overlay !== null || faultMenu !== null) controller.session.set({ overlay: null, faultMenu: null });
   else if (hasTools || isPenOn) controller.store.setState({ hasTools: false, isPenOn: false });
   else if (isPanelInFront(controller.session)) controller.session.select(null);
-  else if (replay !== null) endReplay(controller.session);
+  else if (replay !== null) controller.session.player.leave();
   else if (closeCard(controller.session)) return;
   else if (canvas.kind === 'decision' && findOverlay(canvas, 'pending'))
     closeOnCanvas(controller.session, 'decision');

@@ -1,7 +1,7 @@
-/** Restarts the presented lesson in a fresh cluster, or rewinds the free story to its last action. */
+/** Restarts the presented lesson in a fresh cluster, or the current chapter. */
 import { lessonOf } from '../../session/place.ts';
 import type { Session } from '../../session/session.ts';
-import { currentCaptionState } from '../../widgets/caption/caption-state.ts';
+import { latestPromptAt } from '../../session/player/chapters.ts';
 import { startLesson } from '../../lesson-state/lesson-lifecycle.ts';
 import { savedProgressOf, saveProgress } from '../../lesson-state/progress.ts';
 import type { PresenterController } from './presenter-controller.ts';
@@ -9,17 +9,17 @@ import { restartSpeakerTimer } from '../../session/presenting.ts';
 
 /**
  * A lesson restarts in a fresh cluster on a new branch, so undo returns to where the class was. Without a
- * lesson, the playhead goes back to the start of the last action. The speaker's timer restarts.
+ * lesson, the current or latest chapter starts again. The speaker's timer restarts.
  */
 export async function restartPresentation(controller: PresenterController): Promise<void> {
   const { session } = controller;
   restartSpeakerTimer(session);
   const [lesson, { branch }] = [lessonOf(session.state), session.state];
   if (lesson === null) {
-    const first = currentCaptionState(session).run.storySteps[0];
-    session.playhead.pause();
-    if (first !== undefined) session.playhead.seek(first.standUs);
-    return;
+    const prompt = session.state.replay?.prompt ?? latestPromptAt(session.wholeTrace, session.playhead.us);
+    if (prompt === undefined) return;
+    await session.player.play([prompt], { atUs: 0 });
+    return session.player.step(1);
   }
   const left = savedProgressOf(lesson);
   // The speaker says when it goes on.

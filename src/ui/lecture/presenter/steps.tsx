@@ -5,7 +5,6 @@ import { decisionPodOf } from '../../session/canvas.ts';
 import { useStorySteps, useSession, useSessionState } from '../../session/hooks.ts';
 import { RunProgress } from '../../panels/caption/chapter-strip.tsx';
 import { Progress, type ProgressMark, ProgressRow } from '../../widgets/caption/progress.tsx';
-import type { CaptionState } from '../../widgets/caption/caption-state.ts';
 import { PlaylistPosition } from '../playlist/playlist-stage.tsx';
 import { stepRangeOf } from '../playlist/references.ts';
 import { useActiveRun } from '../playlist/run.ts';
@@ -16,16 +15,12 @@ import { reopenQuestions } from './reveal.ts';
 import { stepGroupsOf } from './step-groups.ts';
 
 /** A lesson's steps are grouped and limited to the playlist item. Everything else is shown as in Learn. */
-export function PresenterSteps({ caption }: { readonly caption: CaptionState }) {
+export function PresenterSteps() {
   const inside = useSessionState(decisionPodOf);
   const lesson = useCurrentLesson();
   return (
     <ProgressRow>
-      {lesson === null || inside !== null ? (
-        <RunProgress caption={caption} />
-      ) : (
-        <LessonSteps lesson={lesson} />
-      )}
+      {lesson === null || inside !== null ? <RunProgress /> : <LessonSteps lesson={lesson} />}
     </ProgressRow>
   );
 }

@@ -35,8 +35,8 @@ interface ComponentProps {
 /** Decoding a component's view state is costly in a large cluster, so Live reads it once a second. */
 function useIsDown(replicas: readonly RosterEntry[]): boolean {
   const { trace } = useSession();
-  const us = useSessionState(({ playheadUs, playing, pace }) =>
-    playing && pace === 'live' ? playheadUs - (playheadUs % 1_000_000) : playheadUs,
+  const us = useSessionState(({ playheadUs, playing, isLive }) =>
+    playing && isLive ? playheadUs - (playheadUs % 1_000_000) : playheadUs,
   );
   return replicas.length > 0 && replicas.every(({ id }) => trace.viewStateAt(id, us)?.status === 'stopped');
 }

@@ -1,20 +1,11 @@
-import { closeForNext, faultTargetOf, isPanelInFront } from '../../session/citation.ts';
+import { faultTargetOf, isPanelInFront } from '../../session/citation.ts';
 import { ANY_TARGET } from '../../session/any-target.ts';
 import type { TextCode } from '../../kit/i18n.ts';
-import {
-  CLOSE_UPS,
-  isArchitectureAlone,
-  openPartOf,
-  tourOf,
-  viewOf,
-  without,
-  withView,
-} from '../../session/canvas.ts';
+import { CLOSE_UPS, isArchitectureAlone, openPartOf, tourOf, viewOf, without } from '../../session/canvas.ts';
 import { closeOnCanvas, setInside, setView } from '../../session/change-canvas.ts';
 import { goTo, previousPlaceOf } from '../../session/places/navigator.ts';
 import { openSection } from '../../session/places/sections.ts';
 import type { Session } from '../../session/session.ts';
-import type { Depth } from '../../narration/depth.ts';
 import {
   focusWhenMounted,
   openPanel,
@@ -23,8 +14,7 @@ import {
   showsPrompt,
 } from '../../session/open-terminal.ts';
 import { togglePresenting } from '../../session/presenting.ts';
-import { endReplay } from '../../session/end-replay.ts';
-import { setPace } from '../../session/pace.ts';
+import { closeEvidence, openFirstEvidence, openTrace, showMessage } from '../../session/show-evidence.ts';
 import { goToLatest } from '../../session/skip.ts';
 import { speedStep } from '../../playback/speed.ts';
 import type { BottomTab } from '../../session/state.ts';
@@ -55,11 +45,11 @@ function command(
 
 /** On the map, the step keys move through the tour or the layers instead of through time. */
 const step = (direction: 1 | -1, size: 'storyStep' | 'hop') => (session: Session) => {
-  // The scene shows no single messages.
-  const kind = session.storySteps[0]?.kind;
-  const isScene = kind === 'motion' || kind === 'replay' || (kind === 'lesson' && session.state.depth === 1);
-  if (direction === 1 && size === 'storyStep') closeForNext(session);
-  const stepInTime = () => session.playhead.step(direction, isScene ? 'storyStep' : size);
+  // A story shows no single messages.
+  const stepInTime = () =>
+    size === 'hop' && session.playhead.isLive
+      ? showMessage(session, direction)
+      : session.player.step(direction);
   if (!isArchitectureAlone(session.state) || (size === 'hop' && tourOf(session.state) === null))
     return stepInTime();
   void import('../../architecture/stepping.ts').then(
@@ -68,9 +58,6 @@ const step = (direction: 1 | -1, size: 'storyStep' | 'hop') => (session: Session
 };
 
 const showTab = (tab: BottomTab) => (session: Session) => openPanel(session, tab);
-
-const showDepth = (depth: Depth) => (session: Session) =>
-  session.set({ depth, canvas: withView(session.state.canvas, 'cluster') });
 
 /** X on the keyboard: the menu opens for what is selected, in the middle of the map. */
 function breakSelected(session: Session): void {
@@ -86,7 +73,7 @@ function goUp(session: Session): void {
   if (overlay !== null) session.set({ overlay: null });
   else if (faultMenu !== null) session.set({ faultMenu: null });
   else if (isPanelInFront(session)) session.select(null);
-  else if (session.state.replay !== null) endReplay(session);
+  else if (session.state.replay !== null) session.player.leave();
   else if (closeCard(session)) return;
   else if (compare !== null) session.compare(null);
   else if (canvas.kind === 'decision' || canvas.kind === 'inside') closeOnCanvas(session, canvas.kind);
@@ -156,22 +143,24 @@ export const pageCommands: readonly PageCommand[] = [
   command('go-to', 'time', 'transport.goto', 'G', (session) => session.set({ overlay: 'go-to' })),
   command('home', 'time', 'transport.toStart', 'Home', (session) => session.playhead.home()),
   command('end', 'time', 'transport.toEnd', 'End', (session) => void goToLatest(session)),
-  command('live', 'time', 'transport.pace.live.command', '', (session) => setPace(session, 'live')),
-  command('slow', 'time', 'transport.pace.slow.command', '', (session) => setPace(session, 'slow')),
-  command('step', 'time', 'transport.pace.step.command', '', (session) => setPace(session, 'step')),
+  command('live', 'time', 'transport.pace.live.command', '', (session) => session.player.leave()),
+  command('slow', 'time', 'transport.slowMotion.command', '', (session) =>
+    session.set({ slowMotion: !session.state.slowMotion }),
+  ),
   command('slower', 'time', 'transport.pace.slower', '[', (session) =>
-    session.playhead.setPace({ speed: speedStep(session.playhead.speed, -1) }),
+    session.playhead.setSpeed(speedStep(session.playhead.speed, -1)),
   ),
   command('faster', 'time', 'transport.pace.faster', ']', (session) =>
-    session.playhead.setPace({ speed: speedStep(session.playhead.speed, 1) }),
+    session.playhead.setSpeed(speedStep(session.playhead.speed, 1)),
   ),
   command('mode', 'view', 'shell.key.mode', 'S', toggleLearn),
   command('view', 'view', 'shell.key.view', 'V', (session) =>
     setView(session, viewOf(session.state) === 'cluster' ? 'objects' : 'cluster'),
   ),
-  command('depth-1', 'view', 'shell.depth.1', '1', showDepth(1)),
-  command('depth-2', 'view', 'shell.depth.2', '2', showDepth(2)),
-  command('depth-3', 'view', 'shell.depth.3', '3', showDepth(3)),
+  // Users' own keys are saved under these IDs.
+  command('depth-1', 'view', 'shell.evidence.close', '1', closeEvidence),
+  command('depth-2', 'view', 'shell.evidence.open', '2', openFirstEvidence),
+  command('depth-3', 'view', 'shell.evidence.trace', '3', openTrace),
   command('follow', 'view', 'shell.key.follow', 'F', (session) => session.view('follow')),
   command('zoom-in', 'view', 'shell.zoomIn', '+', (session) => session.view('zoom-in')),
   command('zoom-out', 'view', 'shell.zoomOut', '−', (session) => session.view('zoom-out')),
@@ -201,7 +190,6 @@ export const pageCommands: readonly PageCommand[] = [
   command('browser', 'view', 'shell.tab.browser', '', showTab('browser')),
   command('terminal-2', 'view', 'shell.tab.terminal-2', '', showTab('terminal-2')),
   command('events', 'view', 'shell.tab.events', '', showTab('events')),
-  command('trace', 'view', 'shell.tab.trace', '', showTab('trace')),
   command('faults', 'view', 'shell.tab.faults', '', showTab('faults')),
   command('outage', 'view', 'shell.outage', '', (session) => setInside(session, { part: 'outage' })),
   command('present', 'view', 'shell.present', 'P', togglePresenting),

@@ -28,7 +28,7 @@ export function PodsSideBySide({
     return (
       <div className={css.none} data-t={us}>
         <p>{t('compare.pods.none')}</p>
-        <Button size="small" onClick={() => session.playhead.step(1, 'storyStep')}>
+        <Button size="small" onClick={() => session.player.step(1)}>
           {t('shell.next')}
         </Button>
       </div>

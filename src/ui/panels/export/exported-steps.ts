@@ -2,6 +2,7 @@ import { translatorFor } from '../../kit/i18n.ts';
 import { diagnosedCaption, needsDiagnosis } from '../../narration/diagnosed-caption.ts';
 import { diagnosisAt, loadDiagnosis } from '../../narration/diagnosis-at.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
+import { runStepsOf } from '../../session/run-steps.ts';
 import type { Session } from '../../session/session.ts';
 
 const verbatim = (text: string) => ({
@@ -12,7 +13,8 @@ const verbatim = (text: string) => ({
 
 /** The story as the page shows it: a run that ends with a problem names its root cause. */
 export async function exportedSteps(session: Session): Promise<readonly StoryStep[]> {
-  const { storySteps, trace, playhead, state } = session;
+  const { trace, playhead, state } = session;
+  const storySteps = runStepsOf(session);
   if (!storySteps.some(needsDiagnosis)) return storySteps;
   await loadDiagnosis();
   const t = translatorFor(state.locale);

@@ -11,6 +11,7 @@ import { ImageRow } from './image-row.tsx';
 import { ExportRow } from './export-row.tsx';
 import { RecomputeButton } from './recompute-button.tsx';
 import { RunToEndButton } from './run-to-end-button.tsx';
+import { runStepsOf } from '../../session/run-steps.ts';
 import css from './export.module.css';
 import { TraceRow, TranscriptRow } from './text-rows.tsx';
 import { markLabel, type ExportRun, useExportRun } from './use-export-run.ts';
@@ -53,7 +54,7 @@ function ExportRows({ run, onStoryboard }: { readonly run: ExportRun; readonly o
   const session = useSession();
   const [problem, setProblem] = useState('');
   const rows = { run, onProblem: setProblem };
-  const steps = storyStepsIn(session.storySteps, run.span).length;
+  const steps = storyStepsIn(runStepsOf(session), run.span).length;
   return (
     <>
       <SpanChoice run={run} />

@@ -12,6 +12,7 @@ import { exportedSteps } from './exported-steps.ts';
 import { SvgHost, PrintPreview } from './print-preview.tsx';
 import { type LessonAnswerText, lessonAnswers } from './lesson-answers.ts';
 import { openOffscreenMap } from './offscreen-map.tsx';
+import { runStepsOf } from '../../session/run-steps.ts';
 import css from './paper.module.css';
 import type { ExportRun } from './use-export-run.ts';
 
@@ -83,7 +84,7 @@ export function Storyboard({ run, onClose }: { readonly run: ExportRun; readonly
     /^en-(US|CA)$/.test(navigator.language) ? 'letter' : 'a4',
   );
   const { panels, answers, problem } = usePanels(run.span);
-  const steps = storyStepsIn(session.storySteps, run.span).length;
+  const steps = storyStepsIn(runStepsOf(session), run.span).length;
   const count = Math.min(PANELS_MAX, steps);
   const isDone = panels.length === count;
   return (

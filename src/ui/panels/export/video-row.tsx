@@ -17,6 +17,7 @@ import {
 } from './video.ts';
 import { ExportRow, type ExportRowProps } from './export-row.tsx';
 import { saveFile } from '../../kit/save-file.ts';
+import { runStepsOf } from '../../session/run-steps.ts';
 import css from './export.module.css';
 
 const NAMES = { webm: 'WebM', mp4: 'MP4' } as const;
@@ -34,7 +35,7 @@ export function VideoRow({ run: { title, span }, onProblem }: ExportRowProps) {
   const seconds = useMemo(() => estimateVideoSeconds(session, span), [session, span]);
   useEffect(() => () => stop.current?.abort(), []);
   const make = async (kind: VideoContainer): Promise<void> => {
-    if (storyStepsIn(session.storySteps, span).length === 0) return onProblem(t('takeHome.empty'));
+    if (storyStepsIn(runStepsOf(session), span).length === 0) return onProblem(t('takeHome.empty'));
     if (seconds > VIDEO_MAX_IN_SECONDS)
       return onProblem(t('takeHome.film.tooLong', { most: clockOf(VIDEO_MAX_IN_SECONDS) }));
     const { signal } = (stop.current = new AbortController());

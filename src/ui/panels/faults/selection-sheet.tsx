@@ -15,6 +15,7 @@ import type { FaultOption, FaultContext } from './fault-option.ts';
 import { faultGroups, defaultFaultOption } from './fault-targets.ts';
 import { linkEndNames, isNodeKernel } from '../../narration/fault-labels.ts';
 import { linkEndsOf, wireBetween } from './link-targets.ts';
+import { showsStoryLayout } from '../../session/presenting.ts';
 import css from './selection-sheet.module.css';
 import { useFaultContext } from './use-fault-context.ts';
 import { useSheetPosition } from '../../widgets/sheet-position/use-sheet-position.ts';
@@ -93,8 +94,8 @@ interface ChosenSheetProps {
 function ChosenSheet({ selection, isDocked, chosen, scene }: ChosenSheetProps) {
   const t = useText();
   const session = useSession();
-  const depth = useSessionState((state) => state.depth);
-  const box = useSheetPosition(`${selection.id} ${depth}`);
+  const isStory = useSessionState(showsStoryLayout);
+  const box = useSheetPosition(selection.id);
   const machine = sshMachineOf(selection, scene.roster);
   const likely = defaultFaultOption(faultGroups(selection, scene));
   const commands = [
@@ -105,7 +106,7 @@ function ChosenSheet({ selection, isDocked, chosen, scene }: ChosenSheetProps) {
     <section
       ref={isDocked ? undefined : box}
       className={isDocked ? css.docked : css.sheet}
-      data-story={depth === 1}
+      data-story={isStory}
       aria-label={t('fault.selected', { name: chosen.name })}
     >
       <PartIcon kind={chosen.kind} coloured />

@@ -1,5 +1,6 @@
 /** The state of the world at the playhead that the fault menus need. */
 import { useFaults, useRoster, useSession, useSessionState } from '../../session/hooks.ts';
+import { showsStoryLayout } from '../../session/presenting.ts';
 import type { FaultContext } from './fault-option.ts';
 import { usePartNames } from '../../session/use-part-names.ts';
 
@@ -10,7 +11,7 @@ export function useFaultContext(): FaultContext {
   const us = useSessionState((state) => state.playheadUs);
   const roster = useRoster();
   const links = useSessionState((state) => state.links);
-  const isStory = useSessionState((state) => state.depth === 1);
+  const isStory = useSessionState(showsStoryLayout);
   useFaults();
   return { trace, us, roster, links, nameOf, isStory };
 }

@@ -1,14 +1,16 @@
-import { CircleHelp } from 'lucide-react';
+import { CircleHelp, FastForward } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { EventId } from '../../../protocol/ids.ts';
 import { useText } from '../../kit/i18n.ts';
 import { Slot } from '../../kit/slot.tsx';
 import { highlightHandlers, highlightKeysOf } from '../../session/highlight.ts';
-import { useSession } from '../../session/hooks.ts';
+import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
+import { waitBefore } from '../../session/player/next-move.ts';
 import type { CaptionText } from '../../widgets/caption/use-caption-text.ts';
 import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import { openDiagnosis } from '../../widgets/diagnosis/open-diagnosis.ts';
 import { colourOfName } from '../../widgets/objects/app-colour.ts';
+import { waitText } from '../transport/wait-text.ts';
 import css from './player.module.css';
 
 interface CaptionProps {
@@ -27,6 +29,7 @@ export function Caption({ event, text: { what, why, problem, marked } }: Caption
   return (
     <div className={css.text} data-problem={problem !== undefined}>
       <h2 className={css.what}>
+        <Later />
         {event === 0 || problem !== undefined ? sentence : <Mention event={event} text={sentence} />}
         {problem !== undefined && (
           <button
@@ -42,6 +45,28 @@ export function Caption({ event, text: { what, why, problem, marked } }: Caption
       <p className={css.why}>{reason === undefined ? why : <CodeText text={reason} colourOf={colourOf} />}</p>
       <Slot name="command" />
     </div>
+  );
+}
+
+/** The wait that a chapter has skipped to reach this step. */
+function Later() {
+  const t = useText();
+  const replay = useSessionState((state) => state.replay);
+  const waitInUs = useAtPlayhead((_, us) => {
+    const steps = replay?.story.steps ?? [];
+    return waitBefore(
+      steps,
+      steps.findLastIndex(({ atUs }) => atUs <= us),
+      replay?.fromUs,
+    );
+  });
+  return (
+    waitInUs > 0 && (
+      <span className={css.later} data-later>
+        <FastForward size="0.9em" aria-hidden />
+        {t('transport.later', { wait: waitText(waitInUs, t) })}{' '}
+      </span>
+    )
   );
 }
 

@@ -3,6 +3,7 @@ import type { ComponentProps } from 'react';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
+import { useNextLabel } from '../transport/use-next-label.ts';
 import css from './player.module.css';
 
 export function PlayerIconButton(props: ComponentProps<typeof IconButton>) {
@@ -29,20 +30,23 @@ export function PlayButton() {
 }
 
 interface StepButtonsProps {
-  readonly onStep: (direction: 1 | -1) => void;
+  /** By default, the session's player steps. */
+  readonly onStep?: (direction: 1 | -1) => void;
   /** Shown in place of Next. */
-  readonly instead?: ComponentProps<typeof Button>;
-  /** Shown in place of Next for a while. It is the same element, so the focus stays on it. */
-  readonly skip?: ComponentProps<typeof Button> | undefined;
+  readonly instead?: ComponentProps<typeof Button> | undefined;
   /** Only that button is shown, because there is nothing to play yet. */
   readonly isAlone?: boolean;
-  /** Next is not the page's primary button. */
-  readonly isQuiet?: boolean;
+  /** `onStep` does not step through the player, so Next has no second line. */
+  readonly isPlain?: boolean;
 }
 
 /** Back, Play and Next. Next takes over the first button's focus, but does not pass it on at the end. */
-export function StepButtons({ onStep, instead, skip, isAlone = false, isQuiet = false }: StepButtonsProps) {
+export function StepButtons({ onStep, instead, isAlone = false, isPlain = false }: StepButtonsProps) {
   const t = useText();
+  const { player } = useSession();
+  const next = useNextLabel();
+  const label = isPlain ? undefined : next;
+  const step = onStep ?? ((direction: 1 | -1) => player.step(direction));
   return (
     <>
       {!isAlone && (
@@ -51,16 +55,29 @@ export function StepButtons({ onStep, instead, skip, isAlone = false, isQuiet = 
             icon={ChevronLeft}
             label={t('shell.back')}
             keyName="PgUp"
-            onClick={() => onStep(-1)}
+            onClick={() => step(-1)}
           />
           <PlayButton />
         </>
       )}
-      {(instead ?? skip) ? (
-        <MainButton key={isAlone || skip ? 'next' : 'end'} {...(instead ?? skip)} />
+      {instead ? (
+        <MainButton key={isAlone ? 'next' : 'end'} {...instead} />
       ) : (
-        <MainButton key="next" look={isQuiet ? 'fill' : 'primary'} title="PgDn" onClick={() => onStep(1)}>
-          {t('shell.next')}
+        <MainButton
+          key="next"
+          look={label?.move === 'skip' ? 'fill' : 'primary'}
+          title="PgDn"
+          data-next={label?.move}
+          aria-busy={label?.move === 'wait'}
+          onClick={() => step(1)}
+        >
+          {label === undefined ? (
+            t('shell.next')
+          ) : (
+            <span className={css.lines}>
+              {label.name} <small>{label.detail}</small>
+            </span>
+          )}
           <ChevronRight aria-hidden />
         </MainButton>
       )}

@@ -3,7 +3,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Menu } from '../../kit/menu.tsx';
 import { useSession } from '../../session/hooks.ts';
-import type { CaptionState } from '../../widgets/caption/caption-state.ts';
+import type { StoryStep } from '../../narration/story-step.ts';
 import css from './ending.module.css';
 import { SuggestionCommands } from './suggestion-commands.tsx';
 import { runSuggestion } from './run-suggestion.ts';
@@ -30,17 +30,11 @@ function SuggestionMenu({ tries }: { readonly tries: readonly Suggestion[] }) {
   );
 }
 
-/** For the Playground, whose player has room for one button. */
-export function SuggestionButton({ caption }: { readonly caption: CaptionState }) {
-  const tries = useSuggestions(caption);
-  return tries.length === 0 ? null : <SuggestionMenu tries={tries} />;
-}
-
-/** The same three things where there is no column for them: side by side, or behind one button where the row is short. */
-export function SuggestionRow({ caption }: { readonly caption: CaptionState }) {
+/** Three things to try: side by side, or behind one button where the row is short. */
+export function SuggestionRow({ step }: { readonly step: StoryStep }) {
   const t = useText();
   const session = useSession();
-  const tries = useSuggestions(caption);
+  const tries = useSuggestions(step);
   if (tries.length === 0) return null;
   return (
     <div className={css.row}>

@@ -4,7 +4,6 @@ import { useStore } from 'zustand';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
-import { SegmentedControl } from '../../kit/tabs.tsx';
 import { formatClock } from '../../kit/template.ts';
 import { usePermits, useSession, useSessionState } from '../../session/hooks.ts';
 import { type ExternalCommand, terminalStore } from '../../session/kubectl-bridge/terminal-state.ts';
@@ -41,7 +40,6 @@ export function ConnectSheet() {
               {t(`terminal.${link}`)}
             </p>
             {hasMap && <p className={css.hint}>{t('terminal.pace')}</p>}
-            {hasMap && <AnswerPace />}
             <h3>{t('terminal.commands')}</h3>
             {commands.length === 0 && <p className={css.hint}>{t('terminal.commands.none')}</p>}
             <ul className={css.commands}>
@@ -53,27 +51,6 @@ export function ConnectSheet() {
         )}
       </div>
     </Sheet>
-  );
-}
-
-/** Told so that people can follow, a single request takes many seconds. */
-function AnswerPace() {
-  const t = useText();
-  const session = useSession();
-  const mode = useSessionState((state) => state.paceMode);
-  return (
-    <div className={css.pace}>
-      {t('terminal.pace.label')}
-      <SegmentedControl
-        label={t('terminal.pace.label')}
-        value={mode}
-        onChange={(next) => session.playhead.setPace({ mode: next, speed: 1 })}
-        options={[
-          { id: 'human', label: t('terminal.pace.human') },
-          { id: 'ratio', label: t('terminal.pace.real') },
-        ]}
-      />
-    </div>
   );
 }
 

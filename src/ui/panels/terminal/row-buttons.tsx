@@ -15,6 +15,7 @@ import { CommandMarks } from './command-marks.ts';
 import type { CommandStatus } from './command-status.ts';
 import type { TerminalScreen } from './screen.ts';
 import { endOf, hasFailed, isCompact, roomForCommand, withRoom } from './screen-layout.ts';
+import { preloadStoryReader } from '../../session/player/load-chapter.ts';
 import css from './terminal.module.css';
 import { WhyButton } from './why-button.tsx';
 
@@ -122,9 +123,6 @@ export function RowButtons({ screen, running, status }: RowButtonsProps) {
   );
 }
 
-/** Replay's pictures are most of a megabyte, which the prompt must not wait for. */
-const loadReplay = () => import('../transport/start-replay.ts');
-
 interface ReplayButtonProps {
   readonly command: TerminalCommand;
   readonly isIconOnly: boolean;
@@ -134,14 +132,15 @@ function ReplayButton({ command: { prompt }, isIconOnly }: ReplayButtonProps) {
   const t = useText();
   const session = useSession();
   const label = t('terminal.replay');
-  useEffect(() => void loadReplay().catch(() => undefined), []);
+  // Replay's pictures are most of a megabyte, which the prompt must not wait for.
+  useEffect(preloadStoryReader, []);
   return (
     <button
       type="button"
       className={css.rowButton}
       aria-label={`${label}: ${prompt.text.split('\n', 1).join('')}`}
       title={isIconOnly ? label : undefined}
-      onClick={() => void loadReplay().then(({ startReplay }) => startReplay(session, prompt))}
+      onClick={() => void session.player.play([prompt])}
     >
       <Play size={12} strokeWidth={1.75} aria-hidden />
       {!isIconOnly && label}

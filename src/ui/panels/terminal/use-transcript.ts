@@ -11,22 +11,22 @@ import {
 import { terminalInputOf } from '../../widgets/terminal-input/terminal-input.ts';
 import { useComments } from './use-comments.ts';
 
-/** A terminal's scrollback at the playhead. During a replay, it stays as it was before the replay. */
+/** A terminal's scrollback at the playhead. During a story, it shows the furthest instant played. */
 export function useTranscript(
   id: string,
   printed: readonly LocalEntry[],
 ): Transcript & { readonly logs: readonly LogEvent[] } {
   const comments = useComments(id);
   const local = useMemo(() => [...printed, ...comments], [printed, comments]);
-  const frozenAtUs = useSessionState((state) => state.replay?.returnUs);
+  const { player } = useSession();
   const known = useRef<{ readonly key: string; readonly logs: readonly LogEvent[] } | null>(null);
-  const logs = useAtPlayhead((trace, playheadUs) => {
-    const us = frozenAtUs ?? playheadUs;
+  const logs = useAtPlayhead((trace) => {
+    const us = player.nowUs;
     const key = `${id} ${trace.cuts} ${trace.logCount(id, us)}`;
     if (known.current?.key !== key) known.current = { key, logs: trace.logsOf(id, us) };
     return known.current.logs;
   });
-  const localCount = useAtPlayhead((_, us) => local.filter(({ atUs }) => atUs <= (frozenAtUs ?? us)).length);
+  const localCount = useAtPlayhead(() => local.filter(({ atUs }) => atUs <= player.nowUs).length);
   return useMemo(() => {
     const shown = local.toSorted((a, b) => a.atUs - b.atUs).slice(0, localCount);
     return { ...terminalTranscriptOf(logs, shown), logs };
@@ -37,13 +37,13 @@ export function useTranscript(
 export function useCommandStatus(running: LogEvent | null): CommandStatus | null {
   const session = useSession();
   const playing = useSessionState((state) => state.playing);
-  const pace = useSessionState((state) => state.pace);
+  const isLive = useSessionState((state) => state.isLive);
   const prompt = useSessionState((state) => (state.replay === null ? running : null));
   const read = useCallback(
     (trace: TraceWindow, playheadUs: number) =>
       prompt &&
       commandStatusOf(trace, prompt, {
-        pace,
+        isLive,
         playing,
         playheadUs,
         roster: session.state.roster,
@@ -51,7 +51,7 @@ export function useCommandStatus(running: LogEvent | null): CommandStatus | null
           playheadUs >= Math.floor(session.playhead.playedToUs) &&
           !terminalInputOf(session, prompt.source).downloads.isActive,
       }),
-    [session, prompt, pace, playing],
+    [session, prompt, isLive, playing],
   );
   return useThrottledAtPlayhead(read);
 }

@@ -54,7 +54,7 @@ export function TraceView() {
         {model.tracks.length === 0 ? (
           <p className={css.empty}>
             {t('panels.trace.empty')}{' '}
-            <button type="button" onClick={() => session.playhead.step(1, 'storyStep')}>
+            <button type="button" onClick={() => session.playhead.step(1, 'hop')}>
               {t('panels.trace.jump')}
             </button>
           </p>

@@ -21,12 +21,10 @@ export function SceneNotice({ canInstall, showsProblems }: SceneNoticeProps) {
   const isBeside = useIsBesideTerminal();
   const find = useMemo(() => createMissingPartFinder(), []);
   const missing = useThrottledAtPlayhead(find);
-  // Trace depth needs the room.
-  const isOffered = useSessionState(({ depth }) => depth !== 3) && canInstall;
   const here = useSessionState(({ world }) => world);
   const [dismissed, setDismissed] = useState('');
   const id = `${missing?.kind} ${missing?.name}`;
-  if (missing === null || !isOffered || dismissed === id)
+  if (missing === null || !canInstall || dismissed === id)
     return showsProblems && <ProblemsButton look={isBeside ? 'bar' : 'corner'} />;
   const { kind, name, world } = missing;
   return (

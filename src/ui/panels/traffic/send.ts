@@ -1,5 +1,4 @@
 import type { Session } from '../../session/session.ts';
-import { permits } from '../../session/permissions.ts';
 import { clientsAt } from '../../trace/traffic/responses.ts';
 
 export const REQUEST_RATES = ['1', '10', '100', '1000'] as const;
@@ -17,14 +16,7 @@ export interface TrafficOptions {
   readonly connections: ConnectionMode;
 }
 
-/** In Learn, one request a second is followed in slow motion, and more run in real time. */
-function choosePace({ state, playhead }: Session, isStream: boolean): void {
-  if (permits(state, 'live')) return;
-  playhead.setPace(isStream ? { mode: 'ratio', speed: 1, isStepping: false } : { mode: 'human' });
-}
-
 export function startTraffic(session: Session, { url, host, rate, connections }: TrafficOptions): void {
-  choosePace(session, rate !== '1');
   const keptConnections = connections === 'kept' ? KEPT : 0;
   const headers = host === '' ? [] : [['Host', host] as const];
   const traffic = { url, perSecond: Number(rate), keptConnections, headers };
@@ -35,6 +27,5 @@ export function stopTraffic(session: Session): void {
   const now = clientsAt(session.trace, session.playhead.us);
   if (now === null) return;
   const { url, keptConnections } = now;
-  choosePace(session, false);
   void session.act({ kind: 'traffic', traffic: { url, perSecond: 0, keptConnections, headers: [] } });
 }

@@ -1,7 +1,7 @@
 import { Square, UsersRound } from 'lucide-react';
-import { Button, IconButton } from '../../kit/button.tsx';
+import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { useObjects, useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
+import { useObjects, useSession, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { clientsAt } from '../../trace/traffic/responses.ts';
 import { RequestsPopover } from './requests-popover.tsx';
 import { stopTraffic } from './send.ts';
@@ -14,36 +14,29 @@ export function TrafficButton() {
   const t = useText();
   const services = useObjects('services/');
   const perSecond = useThrottledAtPlayhead((trace, us) => clientsAt(trace, us)?.perSecond ?? 0);
-  const wire = useSessionState((state) => state.depth === 3);
   const hasOwnService = services.some(({ object }) => !isSystemObject(object as KubeObject));
   if (!hasOwnService && perSecond === 0) return null;
   const rate = perSecond > 0 ? t('traffic.rate', { n: perSecond }) : t('traffic.send');
   return (
-    <div className={wire ? css.beside : css.corner}>
+    <div className={css.corner}>
       <RequestsPopover
         side="top"
         trigger={
-          wire ? (
-            <IconButton icon={UsersRound} label={rate} look="plain" size="small" />
-          ) : (
-            <Button icon={UsersRound} aria-label={rate} title={rate}>
-              <span className={css.word}>{rate}</span>
-            </Button>
-          )
+          <Button icon={UsersRound} aria-label={rate} title={rate}>
+            <span className={css.word}>{rate}</span>
+          </Button>
         }
       />
-      {perSecond > 0 && <StopButton isSmall={wire} />}
+      {perSecond > 0 && <StopButton />}
     </div>
   );
 }
 
-function StopButton({ isSmall }: { readonly isSmall: boolean }) {
+function StopButton() {
   const t = useText();
   const session = useSession();
   const stop = () => stopTraffic(session);
-  return isSmall ? (
-    <IconButton icon={Square} label={t('traffic.stop')} look="plain" size="small" onClick={stop} />
-  ) : (
+  return (
     <Button icon={Square} aria-label={t('traffic.stop')} title={t('traffic.stop')} onClick={stop}>
       <span className={css.word}>{t('traffic.stop')}</span>
     </Button>

@@ -8,15 +8,14 @@ import css from './transport.module.css';
 
 function statusOf(state: SessionState, isInPast: boolean) {
   if (state.engine === 'starting') return 'booting';
-  if (state.searching) return 'searching';
+  if (state.searching || state.player.status === 'skipping') return 'searching';
   if (state.compare !== null) return 'inStep';
-  if (state.pace === 'live') {
+  if (state.isLive) {
     if (isInPast) return state.playing ? 'live.past' : 'live.pausedInPast';
     if (!state.playing) return 'live.paused';
     return state.speed === 1 ? 'live.running' : 'live.faster';
   }
-  if (!state.playing) return 'paused';
-  return state.ambient ? 'ambient' : 'playing';
+  return state.playing ? 'playing' : 'live.paused';
 }
 
 /** Virtual time, and what playback is doing. The time is written in every frame, outside React. */
@@ -24,19 +23,17 @@ export function Clock() {
   const t = useText();
   const { playhead } = useSession();
   const clock = useRef<HTMLOutputElement>(null);
-  const watchedInSeconds = useSessionState((state) => Math.floor(state.playedSeconds));
   const status = useSessionState((state) => statusOf(state, playhead.isInPast));
   const speed = useSessionState((state) => formatSpeed(state.speed));
   usePlayhead((us) => {
-    const isRunningLive = playhead.playing && playhead.pace === 'live';
+    const isRunningLive = playhead.playing && playhead.isLive && playhead.speed >= 1;
     const text = `${isRunningLive ? Math.floor(us / 1_000_000) : formatClock(us)} s`;
     if (clock.current !== null && clock.current.textContent !== text) clock.current.textContent = text;
   });
-  const own = `${Math.floor(watchedInSeconds / 60)}:${String(watchedInSeconds % 60).padStart(2, '0')}`;
   return (
     <div className={css.clock}>
       <output ref={clock} className="type-clock" aria-live="off" />
-      <div className={css.own}>{t(`transport.${status}`, { own, speed })}</div>
+      <div className={css.own}>{t(`transport.${status}`, { speed })}</div>
     </div>
   );
 }

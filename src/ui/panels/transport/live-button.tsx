@@ -1,18 +1,25 @@
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { setPace } from '../../session/pace.ts';
 import css from './transport.module.css';
 
-/** Lit while the cluster runs in real time at its latest moment. Otherwise it leads there. */
+/** Lit while the cluster runs in real time at its latest moment. Otherwise it leads there, or back to the lesson. */
 export function LiveButton() {
   const t = useText();
   const session = useSession();
-  const isLive = useSessionState(({ pace }) => pace === 'live' && !session.playhead.isInPast);
+  const isLive = useSessionState((state) => state.isLive && !session.playhead.isInPast);
+  const isInLesson = useSessionState(({ replay }) => replay?.returnUs !== undefined);
+  const hint = isLive || isInLesson ? undefined : t('transport.live.hint');
   return (
-    <Button look="quiet" className={css.live} data-live={isLive} onClick={() => setPace(session, 'live')}>
+    <Button
+      look="quiet"
+      className={css.live}
+      data-live={isLive}
+      title={hint}
+      onClick={() => session.player.leave()}
+    >
       <i aria-hidden />
-      {t(isLive ? 'transport.pace.live' : 'transport.backToLive')}
+      {t(isInLesson ? 'transport.replay.exit' : 'transport.live')}
     </Button>
   );
 }

@@ -1,6 +1,7 @@
 import type { JournalEntry } from '../../../protocol/action.ts';
 import { isBackgroundAction } from '../../../protocol/external-program.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import { shortCommand } from './short-command.ts';
 import { describeFault } from '../../narration/fault-labels.ts';
 import type { PaceMap, PaceSegment } from '../../playback/pace.ts';
 import { type Bookmark, bookmarksOf } from '../../playback/bookmarks.ts';
@@ -118,20 +119,6 @@ export function timelineView(
       .filter((mark) => mark.atUs >= fromUs)
       .map((mark) => ({ mark, place: fractionAt(mark.atUs) })),
   };
-}
-
-const NAME_LENGTH_MAX = 26;
-/** Global and common flags with their values. kubectl's whole grammar is too large for the page's first bundle. */
-const FLAG_WITH_VALUE =
-  /\s(?:-[clLnov]|--(?:namespace|kubeconfig|(?:kube-)?context|user|token|as|as-group|as-uid|request-timeout|v|output|(?:field-)?selector|container|image|replicas|sort-by))[\s=]+(?:'[^']*'|"[^"]*"|\S)+/g;
-
-/** `kubectl apply -f shop.yaml` becomes `apply shop.yaml`. */
-function shortCommand(line: string): string {
-  const [command = ''] = line.trim().split(/\s*[\n;|&<>]/, 1);
-  const bare = /^(?:kubectl|k|helm)\s/.test(command) ? command.replaceAll(FLAG_WITH_VALUE, '') : command;
-  const words = bare.split(/\s+/).filter((word) => !/^(?:-|kubectl$)/.test(word));
-  const name = words.slice(0, 3).join(' ');
-  return name.length > NAME_LENGTH_MAX ? `${name.slice(0, NAME_LENGTH_MAX - 1)}…` : name;
 }
 
 /** The timeline is labelled with what the user did. Chapters are left to the player's progress bar. */

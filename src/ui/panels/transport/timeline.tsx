@@ -30,17 +30,16 @@ const HEAD_PLACES = 2_000;
 const percent = (place: number) => `${place * 100}%`;
 const ownMarksOf = ({ marks }: TimelineView) => marks.filter(({ mark }) => mark.kind === 'own');
 
-/** The view of the timeline. Renders again when the trace, the pace or the playhead changed, and only then. */
+/** The view of the timeline. Renders again when the trace or the playhead changed, and only then. */
 function useTimelineView(journal: readonly JournalEntry[]): TimelineView {
   const session = useSession();
   const { trace, playhead } = session;
   // While Live runs, the playhead renders it often enough.
-  const isRunningLive = useSessionState(({ pace, playing }) => playing && pace === 'live');
+  const isRunningLive = useSessionState(({ isLive, playing }) => playing && isLive);
   useSyncExternalStore(
     (listen) => trace.subscribe(listen),
     () => (isRunningLive ? 0 : trace.version),
   );
-  useSessionState((state) => state.hopInSeconds);
   useSessionState((state) => state.bookmarks);
   const playheadUs = useSessionState((state) => state.playheadUs);
   const own = userBookmarksOnBranch(session.state).map(

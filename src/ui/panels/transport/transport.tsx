@@ -1,24 +1,29 @@
-import { lazy, Suspense, useLayoutEffect, useRef } from 'react';
+import { useRef } from 'react';
 import { useText } from '../../kit/i18n.ts';
+import { offersGestures } from '../../session/gesture.ts';
 import { useTimeAttribute, useSessionState } from '../../session/hooks.ts';
+import { DecisionMarks } from '../../widgets/caption/decision-marks.tsx';
+import { ProgressRow } from '../../widgets/caption/progress.tsx';
 import { BranchMenu } from './branch-menu.tsx';
+import { ChapterBar } from './chapter-bar.tsx';
 import { Clock } from './clock.tsx';
 import { LiveButton } from './live-button.tsx';
+import { SkipNote } from './skip-note.tsx';
+import { SlowMotionSwitch } from './slow-motion-switch.tsx';
+import { SpeedMenu } from './speed-menu.tsx';
 import { Timeline } from './timeline.tsx';
 import css from './transport.module.css';
+import { useChapterFocus } from './use-chapter-focus.ts';
 
-const ReplayControls = lazy(async () => ({
-  default: (await import('./replay-controls.tsx')).ReplayControls,
-}));
-
-/** The player's row for the pace, the clock and the timeline. A replay's row takes its place, so that nothing on the page moves. */
+/** The player's row: the way to Live, then the timeline or a story's steps, then the settings. */
 export function Transport() {
   const t = useText();
   const box = useRef<HTMLElement>(null);
   useTimeAttribute(box);
   const replay = useSessionState((state) => state.replay);
-  const isReplaying = replay !== null;
-  useLayoutEffect(() => (isReplaying ? restoreFocusLater() : undefined), [isReplaying]);
+  const isPodPath = useSessionState(({ canvas }) => canvas.kind === 'decision');
+  const hasSwitch = useSessionState(offersGestures);
+  useChapterFocus(replay !== null);
   return (
     <section
       ref={box}
@@ -27,36 +32,34 @@ export function Transport() {
       aria-label={t(replay === null ? 'transport.label' : 'transport.replay')}
       tabIndex={-1}
     >
-      {replay === null ? (
-        <Controls />
+      <LiveButton />
+      {replay === null && !isPodPath ? (
+        <Time />
       ) : (
-        <Suspense fallback={null}>
-          <ReplayControls replay={replay} />
-        </Suspense>
+        <div className={css.chapters}>{replay === null ? <PodPath /> : <ChapterBar replay={replay} />}</div>
       )}
+      {hasSwitch && <SlowMotionSwitch />}
+      <SpeedMenu />
     </section>
   );
 }
 
-/** Unless the user has moved the focus elsewhere, it returns to where it was before the replay. */
-function restoreFocusLater(): () => void {
-  const before = document.activeElement;
-  const restore = () => {
-    if (!document.activeElement?.matches('body, #transport')) return;
-    const isThere = before instanceof HTMLElement && before.isConnected && before !== document.body;
-    (isThere ? before : document.querySelector<HTMLElement>('#transport'))?.focus({ preventScroll: true });
-  };
-  return () => void requestAnimationFrame(restore);
+function PodPath() {
+  return (
+    <ProgressRow>
+      <DecisionMarks />
+    </ProgressRow>
+  );
 }
 
-function Controls() {
+function Time() {
   const hasBranches = useSessionState((state) => state.branches.length > 1);
   return (
     <>
-      <LiveButton />
       <Clock />
       <div className={css.line}>
         <Timeline />
+        <SkipNote />
       </div>
       {hasBranches && (
         <div className={css.menus}>

@@ -185,9 +185,8 @@ export class ExternalCalls {
   /** A request starts playback only on a page that has never played, and so was never paused. */
   private async act(action: OutsideAction): Promise<void> {
     const { playhead, state } = this.options.session;
-    const mayPlay = !playhead.isStepping && (playhead.pace === 'live' || !state.reducedMotion);
-    if (!this.hasPlayed && mayPlay && (playhead.pace === 'live' || !isBackgroundAction(action)))
-      playhead.play();
+    const mayPlay = playhead.isLive || !state.reducedMotion;
+    if (!this.hasPlayed && mayPlay && (playhead.isLive || !isBackgroundAction(action))) playhead.play();
     const isTaken = new Promise<void>((taken) => {
       this.acting = { action, atUs: Math.floor(playhead.us), taken };
     });

@@ -2,7 +2,6 @@
 import { type Actor, createActor, fromPromise } from 'xstate';
 import { isBackgroundAction } from '../../../protocol/external-program.ts';
 import { discardedInputBanner } from '../banners.ts';
-import { endReplay } from '../end-replay.ts';
 import { isAction } from '../input.ts';
 import { isInLabs, isPlaceReady, type Place, type PlaceOf, showsCluster } from '../place.ts';
 import { togglePresenting } from '../presenting.ts';
@@ -75,7 +74,7 @@ class Navigator {
         showFailure: ({ event }) => this.#fail(Reflect.get(event, 'error')),
         activate: () => this.#activate(),
         deactivate: () => this.#stop(),
-        endReplay: () => endReplay(session),
+        endReplay: () => session.state.replay !== null && session.player.reset(),
         endPresent: () => togglePresenting(session),
       },
       guards: {
@@ -175,11 +174,11 @@ class Navigator {
     if (!handsOn && hasWaitingAction(state)) session.say(discardedInputBanner);
     session.leavePlace({ keepsInput: handsOn });
     if (!hadCluster) return;
-    endReplay(session);
+    session.player.reset();
     session.playhead.finishMotion();
-    session.playhead.pause();
     session.compare(null);
     session.set(CLOSED);
+    session.playhead.pause();
   }
 }
 

@@ -1,6 +1,5 @@
 /** Puts a saved or a fresh cluster on screen while a place loads. */
 import { BOOT_UNTIL_US } from '../../../protocol/default-world.ts';
-import { settingsFor } from '../../playback/pace-settings.ts';
 import type { SavedCluster } from '../../storage/saved-clusters.ts';
 import { worldChangedBanner } from '../banners.ts';
 import type { Session } from '../session.ts';
@@ -74,7 +73,6 @@ export async function showEmptyCluster(loader: Loader, preset: string): Promise<
 
 /** A cluster that was left in the past, or came from a link, stays paused. */
 export function playLive({ playhead, state }: Session): void {
-  playhead.setPace(settingsFor('live', playhead));
   if (!playhead.isInPast && state.guest === '') playhead.play();
 }
 

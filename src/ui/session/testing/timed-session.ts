@@ -4,9 +4,7 @@ import { DEFAULT_WORLD } from '../../../protocol/default-world.ts';
 import type { LogEvent } from '../../../protocol/trace.ts';
 import type { Update } from '../../../protocol/update.ts';
 import type { FrameSource } from '../../playback/frames.ts';
-import type { Pace } from '../../playback/pace-settings.ts';
 import { type Journal, memoryJournal } from '../../storage/journal.ts';
-import { setPace } from '../pace.ts';
 import { Session } from '../session.ts';
 
 const FRAME_IN_MS = 20;
@@ -61,9 +59,8 @@ export class TimedSession {
     });
   }
 
-  static async open(pace: Pace, journal = memoryJournal(), preset = 'standard'): Promise<TimedSession> {
+  static async open(journal = memoryJournal(), preset = 'standard'): Promise<TimedSession> {
     const page = new TimedSession(journal, preset);
-    setPace(page.session, pace);
     await page.session.start();
     while (page.session.state.engine !== 'ready') await settle();
     return page;

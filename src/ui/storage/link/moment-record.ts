@@ -53,7 +53,7 @@ export function toMomentRecord(
   record: SessionRecord & { readonly version: 1 },
   view: MomentView,
 ): MomentRecord {
-  const { atUs, playedToUs, branch, marks, depth, locale, lesson, inside, made, by = '' } = view;
+  const { atUs, playedToUs, branch, marks, locale, lesson, inside, made, by = '' } = view;
   const moves = Object.entries(view.moves ?? {}).map(([card, move]) => [card, ...move]);
   return {
     ...made,
@@ -65,7 +65,6 @@ export function toMomentRecord(
     ...(branch === BRANCH ? {} : { branch }),
     ...(marks.length === 0 ? {} : { marks: marks.map((mark) => [mark.atUs, mark.name]) }),
     ...(moves.length === 0 ? {} : { moves }),
-    depth,
     locale,
     ...(lesson === null ? {} : { lesson }),
     ...(inside === null ? {} : { inside }),
@@ -128,7 +127,7 @@ const momentRecord = openMapping({
   world: convert(string, (world, report) => (isPreset(world, NODES_MAX) ? world : report(UNKNOWN_NAME))),
   marks: v.nullish(listUpTo(MARKS_MAX, tuple(instant, string)), []),
   moves: v.optional(cardMoves),
-  depth: convert(integer(1, 3), (depth) => depth as Depth),
+  depth: v.optional(convert(integer(1, 3), (depth) => depth as Depth)),
   locale: oneOf(['en', 'zh-CN'], UNKNOWN_NAME),
   lesson: v.optional(string),
   inside: v.optional(string),

@@ -75,7 +75,7 @@ export function decodeShareCode(typed: string): SharedMoment {
     acts.push([us, actionFromLine(reader.text())]);
   }
   const atUs = us + reader.signed();
-  const usual = { release: '', run: '', depth: 1, locale: 'en' };
+  const usual = { release: '', run: '', locale: 'en' };
   return { saved: parseMomentRecord({ ...usual, seed: Number(seed), world, acts, atUs }).saved, view: {} };
 }
 

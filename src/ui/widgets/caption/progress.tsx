@@ -1,4 +1,5 @@
-import { type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
+import { FastForward } from 'lucide-react';
+import { Fragment, type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
 import css from './progress.module.css';
 import { useFitLabels } from './use-fit-labels.ts';
 
@@ -8,6 +9,8 @@ export interface ProgressMark {
   readonly state: 'past' | 'now' | 'later';
   /** Undefined if the step cannot be reached yet. */
   readonly go?: () => void;
+  /** The time that is skipped before it. */
+  readonly wait?: string;
 }
 
 export interface ProgressGroup {
@@ -65,19 +68,26 @@ export function Progress({
         >
           <span className={css.marks}>
             {marks.map((mark, i) => (
-              <button
-                key={String(i)}
-                type="button"
-                disabled={mark.go === undefined}
-                data-state={mark.state}
-                aria-current={mark.state === 'now' ? 'step' : undefined}
-                aria-label={mark.label}
-                tabIndex={mark === tabStop ? 0 : -1}
-                onClick={mark.go}
-                onFocus={({ target }) => setFocused(target.matches(':focus-visible') ? { group, i } : null)}
-                onBlur={() => setFocused(null)}
-                onKeyDown={focused === null ? undefined : moveFocus}
-              />
+              <Fragment key={String(i)}>
+                {mark.wait !== undefined && (
+                  <span className={css.wait} data-state={mark.state} aria-hidden>
+                    <FastForward size="1em" />
+                    <span>{mark.wait}</span>
+                  </span>
+                )}
+                <button
+                  type="button"
+                  disabled={mark.go === undefined}
+                  data-state={mark.state}
+                  aria-current={mark.state === 'now' ? 'step' : undefined}
+                  aria-label={mark.label}
+                  tabIndex={mark === tabStop ? 0 : -1}
+                  onClick={mark.go}
+                  onFocus={({ target }) => setFocused(target.matches(':focus-visible') ? { group, i } : null)}
+                  onBlur={() => setFocused(null)}
+                  onKeyDown={focused === null ? undefined : moveFocus}
+                />
+              </Fragment>
             ))}
           </span>
           <span className={css.name}>

@@ -3,7 +3,7 @@ import { markedCode } from '../../kit/catalog.ts';
 import { useText } from '../../kit/i18n.ts';
 import { diagnosedCaption, needsDiagnosis } from '../../narration/diagnosed-caption.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
-import { useAtPlayhead, useSessionState } from '../../session/hooks.ts';
+import { useSessionState } from '../../session/hooks.ts';
 import { useDiagnosis } from '../diagnosis/use-diagnosis.ts';
 
 export interface CaptionText {
@@ -25,10 +25,8 @@ export function useCaptionText(step: StoryStep | undefined): CaptionText {
   const cluster = useSessionState((state) => (state.place.kind !== 'lesson' ? state.cluster : ''));
   const isLesson = useSessionState((state) => state.place.kind === 'lesson');
   const chains = useDiagnosis(hasActed && needsDiagnosis(step));
-  // In a long run, the trace may begin after the last action.
-  const isLate = useAtPlayhead((trace) => trace.startUs > 0);
   if (!hasActed || step === undefined) {
-    const code = isLesson ? 'shell.setup' : hasActed && isLate ? 'shell.quiet' : 'shell.first';
+    const code = isLesson ? 'shell.setup' : hasActed ? 'transport.live.caption' : 'shell.first';
     return { id: '', what: t(code), why: t(`${code}.why`) };
   }
   const { what, why, problem } = diagnosedCaption(step, chains, t);

@@ -19,7 +19,6 @@ export function openDiagnosis(session: Session, subject: string): void {
   // The views in which the terminal is a drawer have no inspector.
   if (usesDrawer(session.state))
     session.set({
-      depth: session.state.depth === 1 ? 2 : session.state.depth,
       canvas: without(session.state.canvas, ...CLOSE_UPS),
     });
   session.select(selectionOfSubject(session, subject));

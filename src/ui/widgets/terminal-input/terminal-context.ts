@@ -16,7 +16,7 @@ export interface TerminalContext {
 }
 
 export function terminalContextAt(session: Session, id: string): TerminalContext {
-  const us = session.state.replay?.returnUs ?? session.playhead.us;
+  const us = session.player.nowUs;
   const detail = session.trace.viewStateAt('kubectl', us)?.detail;
   const { sessions = [], files = {} } = detail?.kind === 'kubectl' ? detail : {};
   const {

@@ -5,6 +5,8 @@ import { normalizeCommand } from '../../../base/encoding/user-text.ts';
 import { isYesOrNo } from '../../../protocol/terminal.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { discardedInputBanner } from '../../session/banners.ts';
+import { startsChapters } from '../../session/gesture.ts';
+import { showsPrompt } from '../../session/open-terminal.ts';
 import { permits } from '../../session/permissions.ts';
 import type { Session } from '../../session/session.ts';
 import { isEngineUp } from '../../session/state.ts';
@@ -226,10 +228,11 @@ export class TerminalInput {
   private enter(line: string): void {
     if (isYesOrNo(line) && this.isAsking()) return this.send(line.trim());
     this.set({ queue: [...this.state.queue, line] });
+    this.session.player.finishCommand(this.id);
     this.runQueue({ mayBranch: true });
     const { playhead } = this.session;
     // In Live, a command starts the clock. A queued one does too, or the one ahead of it would never end.
-    if (this.state.queue.length > 0 && playhead.pace === 'live' && !playhead.isInPast) playhead.play();
+    if (this.state.queue.length > 0 && playhead.isLive && !playhead.isInPast) playhead.play();
   }
 
   private interrupt(): void {
@@ -356,9 +359,14 @@ export class TerminalInput {
       ...(mayDownload && { downloadKey: this.downloads.begin() }),
       ...(!isPlain && !isEditedInPanel && { hasEditor: true as const }),
     } as const;
-    void this.session.actAsIs(action).finally(() => {
+    const { session } = this;
+    const done = session.actAsIs(action).finally(() => {
       sent.isSaved = true;
     });
+    // An open terminal shows the output, which a chapter would cover, and so does an editor.
+    const isPlayed = isEntered && showsPrompt(session.state) && !OPENS_EDITOR.test(line);
+    if (isPlayed && startsChapters(session.state) && this.state.queue.length === 0)
+      void done.then(() => session.player.playLatest());
   }
 
   /** Oldest first: this terminal's commands in the branch's journal, merged with those that were only typed. */
@@ -388,9 +396,9 @@ export class TerminalInput {
     this.set({ local: [...this.state.local, entry] });
   }
 
-  /** The time that the terminal shows. During a replay, that is where the replay returns to. */
+  /** The time that the terminal shows. During a story, that is where the player returns to. */
   private nowUs(): number {
-    return this.session.state.replay?.returnUs ?? Math.floor(this.session.playhead.us);
+    return this.session.player.nowUs;
   }
 
   private set(change: Partial<InputState>): void {

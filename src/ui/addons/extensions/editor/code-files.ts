@@ -10,7 +10,6 @@ import {
   fileNameOf,
 } from '../../../../protocol/addons/extensions.ts';
 import { HOME, type SourceFile, UPLOAD } from '../../../../protocol/terminal.ts';
-import { returnToPresent } from '../../../session/end-replay.ts';
 import { lessonOf } from '../../../session/place.ts';
 import { draftsOf } from '../../../session/session-drafts.ts';
 import type { Session } from '../../../session/session.ts';
@@ -104,7 +103,7 @@ export function loadCodeFile(
 ): string | null {
   if (conflict !== null) return null;
   // An action may return to the present, where the file can differ from the one on screen.
-  returnToPresent(session);
+  session.player.beforeAction();
   const present = versionsOf(session, name);
   if (present.isOpen || hasUnseenEdit(present.onDisk, text, onDisk?.text)) {
     writeDraft(session, draftName, text, onDisk?.text);

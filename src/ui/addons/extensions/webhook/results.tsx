@@ -5,7 +5,6 @@ import type { LogEvent } from '../../../../protocol/trace.ts';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { StatusGlyph } from '../../../kit/status-glyph.tsx';
-import { startReplay } from '../../../panels/transport/start-replay.ts';
 import { setInside } from '../../../session/change-canvas.ts';
 import { useSession } from '../../../session/hooks.ts';
 import type { Session } from '../../../session/session.ts';
@@ -25,7 +24,7 @@ async function replay(session: Session, { uid, note, exchange, result }: Webhook
   const prompt = trace
     .effectsOf(root)
     .find((event): event is LogEvent => event.kind === 'log' && event.stream === 'prompt');
-  if (prompt !== undefined) await startReplay(session, prompt);
+  if (prompt !== undefined) await session.player.play([prompt]);
   const step = session.storySteps.find(({ what }) => what.params?.['uid'] === uid);
   if (prompt !== undefined && step !== undefined) {
     playhead.seek(step.atUs);

@@ -33,17 +33,9 @@ function useOpensByItself(isBroken: boolean): void {
   useEffect(() => {
     const isNew = before.current === 0 && alerts > 0;
     before.current = alerts;
-    const { playing, depth } = session.state;
+    const { playing } = session.state;
     const lesson = lessonOf(session.state);
-    if (
-      isNew &&
-      isBroken &&
-      playing &&
-      lesson === null &&
-      !isCloseUp(session.state) &&
-      depth < 3 &&
-      !isTyping()
-    )
+    if (isNew && isBroken && playing && lesson === null && !isCloseUp(session.state) && !isTyping())
       setInside(session, { part: 'outage' });
   }, [alerts, isBroken, session]);
 }
@@ -54,10 +46,9 @@ export function OutageButton() {
   const session = useSession();
   const hasMetrics = useHasPrometheus();
   const hasLogs = useHasElasticsearch();
-  const isWire = useSessionState((state) => state.depth === 3);
   const isBroken = useThrottledAtPlayhead((trace, us) => outageAt(trace, us) !== null);
   useOpensByItself(isBroken);
-  if (!isBroken || isWire || !(hasMetrics || hasLogs)) return null;
+  if (!isBroken || !(hasMetrics || hasLogs)) return null;
   return (
     <Button
       className={css.corner}

@@ -17,6 +17,7 @@ import { spanStyle } from './lane.tsx';
 import { LogsRow, NoLogs } from './logs-row.tsx';
 import { ClusterRow } from './cluster-row.tsx';
 import { MetricsRow, NoMetrics } from './metrics-row.tsx';
+import { showsStoryLayout } from '../../../session/presenting.ts';
 import css from './outage.module.css';
 import { runUntilNotified } from './run-until-notified.ts';
 import { type OutageData, useOutage } from './use-outage.ts';
@@ -79,7 +80,7 @@ function ObserverRows({ known }: { readonly known: OutageData }) {
   useSharedAxis(axis);
   const hasMetrics = useHasPrometheus();
   const hasLogs = useHasElasticsearch();
-  const isStory = useSessionState((state) => state.depth === 1);
+  const isStory = useSessionState(showsStoryLayout);
   const isLarge = useSessionState((state) => state.textSize === 'large') || isStory;
   const box = useRef<HTMLDivElement>(null);
   const track = useAxisBounds(box, !isLarge);

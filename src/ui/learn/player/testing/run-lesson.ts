@@ -82,7 +82,7 @@ export async function openSession(seed: number, preset: string, frames: Frames):
     journal: memoryJournal(),
     seed,
     preset,
-    settings: { depth: 1, reducedMotion: true },
+    settings: { reducedMotion: true },
   });
   await session.start();
   while (session.state.engine !== 'ready') await turn();
@@ -172,7 +172,7 @@ async function byPlaying(
     readonly speed: number;
   },
 ): Promise<void> {
-  session.playhead.setPace({ speed: how.speed });
+  session.playhead.setSpeed(how.speed);
   for (let i = 0; i < FRAMES_MAX && !how.isOver(); i += 1) {
     // It stands still at its questions; whoever does not answer goes on.
     if (!session.playhead.playing) how.goOn();

@@ -61,7 +61,7 @@ export async function rehearse(
     journal: memoryJournal(),
     seed,
     preset: lesson.world,
-    settings: { depth: 1, reducedMotion: true },
+    settings: { reducedMotion: true },
   });
   try {
     await session.start();

@@ -4,7 +4,6 @@ import { TOUR } from '../../../architecture/tour.ts';
 import { type TranslatableText, type Translate, useText } from '../../../kit/i18n.ts';
 import { tourOf } from '../../../session/canvas.ts';
 import { useStoryStep, useStorySteps, useSessionState } from '../../../session/hooks.ts';
-import { useCaptionState } from '../../../widgets/caption/caption-state.ts';
 import { lessonTextCode } from '../../../lesson-state/lesson-narration.ts';
 import { type PresenterController, usePresenterState } from '../presenter-controller.ts';
 import { type PresenterCommand, presenterCommands } from '../presenter-commands.ts';
@@ -30,8 +29,7 @@ export function SpeakerView({ controller }: { readonly controller: PresenterCont
   const lesson = run !== null && isCovered(run) ? null : running;
   const rehearsal = useRehearsal(controller, lesson);
   const at = useStepIndex(lesson);
-  const caption = useCaptionState();
-  const { what, why } = usePresenterCaption(caption.storyStep);
+  const { what, why } = usePresenterCaption(useStoryStep());
   return (
     <div className={css.window}>
       <header className={css.head}>

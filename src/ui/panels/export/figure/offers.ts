@@ -1,13 +1,11 @@
 /** Chooses the subject of each format: what is on screen if that has the format, and else the latest command. */
-import type { NoteEvent } from '../../../../protocol/trace.ts';
 import { translatorFor } from '../../../kit/i18n.ts';
 import { loadDiagnosis } from '../../../narration/diagnosis-at.ts';
 import { storyEndOf } from '../../../replay/story-end.ts';
-import { latestActionAt, promptOf } from '../../../session/latest-action.ts';
+import { actionOf, latestPromptAt } from '../../../session/player/chapters.ts';
 import { lookAhead } from '../../../session/look-ahead.ts';
 import { permits } from '../../../session/permissions.ts';
 import type { Session } from '../../../session/session.ts';
-import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { screenSubjectOf } from './screen-subject.ts';
 import { actionSubject, type Subject } from './subject.ts';
 
@@ -26,23 +24,13 @@ const LOOK_AHEAD_MAX_IN_US = 400_000_000;
 /** A story of single messages can have hundreds. */
 const ANIMATED_STEPS_MAX = 40;
 
-/** Other actions, such as starting traffic, have no replay. */
-function latestReplayableAt(trace: TraceWindow, us: number): NoteEvent | undefined {
-  const action = latestActionAt(trace, us);
-  const isSkipped = action !== undefined && promptOf(trace, action) === undefined;
-  return isSkipped ? latestReplayableAt(trace, action.atUs - 1) : action;
-}
-
 async function latestSubjectOf(session: Session): Promise<Subject | undefined> {
   const { trace, wholeTrace, state, playhead } = session;
   // An Outcome names the root cause, which would solve a lab.
   if (!permits(state, 'solutions')) return undefined;
-  const action = state.replay
-    ? wholeTrace.eventById(state.replay.root)
-    : latestReplayableAt(trace, playhead.us);
-  if (action?.kind !== 'note') return undefined;
-  const prompt = promptOf(wholeTrace, action);
-  if (prompt === undefined) return undefined;
+  const prompt = state.replay?.prompt ?? latestPromptAt(trace, playhead.us);
+  const action = prompt && actionOf(wholeTrace, prompt);
+  if (prompt === undefined || action === undefined) return undefined;
   const isKnown = () => storyEndOf(trace, action) <= trace.frontierUs;
   await lookAhead(session, action.atUs + LOOK_AHEAD_MAX_IN_US, isKnown);
   const [run, command] = [{ trace, roster: state.roster }, prompt.kind === 'log' ? prompt.text : ''];

@@ -4,7 +4,7 @@ import { topologyOf } from '../../../cluster-model/components/topology.ts';
 import { drawCluster } from '../../../figure/drawn-cluster.ts';
 import { type Caption, captionOf, type FigureStep, figureStepsOf } from '../../../figure/figure.ts';
 import { type Translate, translatorFor } from '../../../kit/i18n.ts';
-import { asLessonStep, rootOf, type StoryStep, storyStepAt } from '../../../narration/story-step.ts';
+import { asLessonStep, type StoryStep, storyStepAt } from '../../../narration/story-step.ts';
 import { cachedLayout, type Layout } from '../../../pictures/clip.ts';
 import { clusterReader } from '../../../pictures/cluster/pose/cluster-reader.ts';
 import { DEFAULT_VIEWING } from '../../../pictures/cluster/pose/moment.ts';
@@ -20,7 +20,7 @@ type StepsIn = (t: Translate) => readonly FigureStep[];
 
 /** Live shows no captions. */
 const stepOnScreen = ({ state, storySteps, playhead }: Session): StoryStep | undefined =>
-  state.pace === 'live' ? undefined : storyStepAt(storySteps, playhead.us);
+  state.isLive ? undefined : storyStepAt(storySteps, playhead.us);
 
 function subjectOf({ state }: Session, name: string, stepsIn: StepsIn, titleIn?: (t: Translate) => string) {
   const { place } = state;
@@ -80,7 +80,6 @@ function mapSubject(session: Session): Subject {
 function stepsAround({ state, storySteps, playhead }: Session, current: StoryStep): readonly StoryStep[] {
   // A replay ends with a copy of its last step.
   if (state.replay !== null) return storySteps.slice(0, -1);
-  if (current.kind === 'narrated') return storySteps.filter((step) => rootOf(step) === current.root);
   // A lesson's later steps could give away an answer.
   const untilUs = current.kind === 'lesson' ? Math.max(playhead.us, playhead.playedToUs) : Infinity;
   return storySteps.filter(({ atUs }) => atUs <= untilUs);
@@ -101,7 +100,7 @@ function storySubject(session: Session, current: StoryStep): Subject {
     ),
     index: Math.max(0, shown.indexOf(current)),
     // Other steps have the page's language in their poses.
-    locale: current.kind === 'lesson' || current.kind === 'narrated' ? undefined : state.locale,
+    locale: current.kind === 'lesson' ? undefined : state.locale,
   };
 }
 
@@ -111,7 +110,7 @@ export function screenSubjectOf(session: Session, latest: Subject | undefined): 
   if (viewOf(state) === 'architecture' && !isCloseUp(state) && state.replay === null)
     return mapSubject(session);
   if (state.allClusters && state.clusters.length > 0) return federationSubject(session);
-  if (latest && state.replay?.story.expansions.length === 0) return latest;
+  if (latest && state.replay !== null) return latest;
   const step = stepOnScreen(session);
   return step ? storySubject(session, step) : clusterSubject(session);
 }

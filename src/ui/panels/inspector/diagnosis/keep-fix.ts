@@ -93,7 +93,7 @@ export async function keepFix(session: Session, trial: FixTrial): Promise<void> 
     'kept',
     notes.map((note) => (isOutdated(note.code) ? { ...note, code: 'object.kept.editor.changed' } : note)),
   );
-  if (playing || session.playhead.pace === 'live') session.playhead.play();
+  if (playing || session.playhead.isLive) session.playhead.play();
 }
 
 /** A fix can be several actions, and this undoes them all. */

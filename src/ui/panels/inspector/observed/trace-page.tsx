@@ -2,7 +2,6 @@
 import { X } from 'lucide-react';
 import type { TraceEvent } from '../../../../protocol/trace.ts';
 import { useText } from '../../../kit/i18n.ts';
-import { endReplay } from '../../../session/end-replay.ts';
 import { usePermits, useSession } from '../../../session/hooks.ts';
 import { openPanel } from '../../../session/open-terminal.ts';
 import { CauseChainView } from '../cause-chain-view.tsx';
@@ -23,7 +22,7 @@ export function TracePage({ event, name }: { readonly event: TraceEvent; readonl
   const hasTracePanel = usePermits('allViews') && !isReadOnly;
   const hops = useReading(event, messagesBehind);
   const showWhole = () => {
-    endReplay(session, { staysHere: true });
+    session.player.rewind();
     session.select(null);
     goToEvent(session, event);
     openPanel(session, 'trace');

@@ -16,7 +16,6 @@ import { PromptInput } from './prompt-input.tsx';
 import css from './prompt.module.css';
 import { lessonActionOf } from './lesson-action.ts';
 import { type LatestAction, useLatestAction } from './use-latest-action.ts';
-import { endReplay } from '../../../session/end-replay.ts';
 
 /** The open terminal has the rest. */
 const POPUP_LINES_MAX = 12;
@@ -35,7 +34,7 @@ export function PromptLine() {
   const own = latest && step?.kind === 'lesson' && !hasTyped ? lessonActionOf(latest, step.position) : latest;
   const shown = preview === null && !isTyping && !isPending ? own : null;
   const unfold = () => {
-    endReplay(session);
+    if (session.state.replay !== null) session.player.leave();
     openTerminal(session);
   };
   return (
@@ -114,9 +113,8 @@ function ActionButtons({ latest: { prompt, isRunning }, hasTyped }: ActionButton
       </Button>
     );
   if (isLesson) return null;
-  const replay = async () => (await import('../../transport/start-replay.ts')).startReplay(session, prompt);
   return (
-    <Button look="quiet" icon={Play} onClick={() => void replay()}>
+    <Button look="quiet" icon={Play} onClick={() => void session.player.play([prompt])}>
       <span>{t('terminal.replay')}</span>
     </Button>
   );

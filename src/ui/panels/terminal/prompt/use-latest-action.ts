@@ -3,7 +3,7 @@ import type { LogEvent } from '../../../../protocol/trace.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../../session/hooks.ts';
 import { promptsAt } from '../../../session/shared-replay.ts';
-import type { Replay } from '../../../session/state.ts';
+import type { Prompt } from '../../../session/player/chapters.ts';
 import { commandsIn, TERMINALS, type TerminalCommand } from '../../../trace/terminal-commands.ts';
 import { commentOf, useJournal } from '../use-comments.ts';
 import { sanitizeTerminalText } from '../../../../base/encoding/terminal-text.ts';
@@ -13,7 +13,7 @@ export interface LatestAction {
   /** The command, or a comment with its `#`. */
   readonly text: string;
   /** What Replay starts from, if there is anything to replay. */
-  readonly prompt: Replay['prompt'] | undefined;
+  readonly prompt: Prompt | undefined;
   readonly output: readonly string[];
   /** The first error of a command that has failed. */
   readonly error: string | undefined;

@@ -20,7 +20,6 @@ const MESSAGES_MAX = 24;
 
 export interface MessageFilter {
   readonly isLive: boolean;
-  readonly showsBackground: boolean;
   /** The selected message and the one in the caption, or 0. They are always shown. */
   readonly selected: number;
   readonly current: number;
@@ -37,13 +36,12 @@ const isStuck = (hop: HopEvent, us: number): boolean =>
 export function messageReader(trace: TraceWindow): MessageReader {
   const isLost = lostMessageReader(trace);
   const pendingAt = pendingRequestReader(trace, isLost);
-  return (us, { isLive, showsBackground, selected, current, only }) => {
+  return (us, { isLive, selected, current, only }) => {
     const isShown = (hop: HopEvent) =>
       only
         ? only.includes(hop.id)
         : hop.id === current ||
-          ((showsBackground || !(hop.background || (isTraffic(hop.wire) && isHandshake(hop)))) &&
-            (!isLive || isStuck(hop, us)));
+          (!(hop.background || (isTraffic(hop.wire) && isHandshake(hop))) && (!isLive || isStuck(hop, us)));
     // A lost message gets halfway.
     const flying = trace.hopsInFlight(us).filter((hop) => shareOf(hop, us) <= 0.5 || !isLost(hop));
     const chosen = trace.hopById(selected);

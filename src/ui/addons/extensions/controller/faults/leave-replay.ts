@@ -1,7 +1,6 @@
 /** Leads from the branch of a replayed failure back to the user's own. */
 import { TEST_SESSION } from '../../../../../protocol/addons/fault-test.ts';
 import type { BranchInfo } from '../../../../../protocol/update.ts';
-import { setPace } from '../../../../session/pace.ts';
 import type { Session } from '../../../../session/session.ts';
 import type { SessionState } from '../../../../session/state.ts';
 
@@ -20,5 +19,5 @@ export async function leaveReplay(session: Session): Promise<void> {
   const branch = ownBranchOf(session.state);
   if (branch === undefined) return;
   session.switchBranch(branch);
-  await session.whenCurrent({ kind: 'switch-branch', branch }, () => setPace(session, 'live'));
+  await session.whenCurrent({ kind: 'switch-branch', branch }, () => session.player.leave());
 }

@@ -126,5 +126,5 @@ export async function replayFailure(
   await whenEngineIdle(session);
   setVerdict(session, tests.extension.name, fault, failure);
   await session.waitForFrontier(failure.endUs);
-  stepThrough(session, tests.extension.name, failure.showAtUs, 'slow');
+  stepThrough(session, tests.extension.name, failure.showAtUs, { playsOn: true });
 }

@@ -1,6 +1,5 @@
 /** Opens a controller's X-ray, which also gives the player its steps. */
 import { withInside, without } from '../../../../session/canvas.ts';
-import { setPace } from '../../../../session/pace.ts';
 import type { Session } from '../../../../session/session.ts';
 import { controllerPartAt } from '../../../../trace/js-controller.ts';
 import type { TraceWindow } from '../../../../trace/trace-window.ts';
@@ -14,21 +13,18 @@ export function openController(session: Session, name: string): void {
   session.set({ canvas: without(opened, 'decision'), selection: null });
 }
 
-/** Pauses at the first step from `fromUs` on. Slow motion plays from there. */
-export function stepThrough(
-  session: Session,
-  name: string,
-  fromUs: number,
-  pace: 'step' | 'slow' = 'step',
-): void {
+/** Pauses at the first step from `fromUs` on. With `playsOn`, it plays from there. */
+export function stepThrough(session: Session, name: string, fromUs: number, { playsOn = false } = {}): void {
   const first = controllerSteps(session.trace, name).find(({ standUs }) => standUs >= fromUs);
-  setPace(session, 'step');
+  session.player.rewind();
+  session.playhead.pause();
   session.playhead.seek(first?.standUs ?? fromUs);
   openController(session, name);
-  if (pace === 'step') return;
+  session.player.follow();
+  if (!playsOn) return;
   // The notice about a replay's new branch would cover the requests.
   session.unsay('branch');
-  setPace(session, pace);
+  if (!session.state.reducedMotion) session.playhead.play();
 }
 
 /** When the cause of the latest reconcile happened. One change usually leads to several reconciles, and the last finds nothing to do. */

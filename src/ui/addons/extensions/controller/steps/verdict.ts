@@ -51,6 +51,6 @@ export function setVerdict(session: Session, name: string, fault: TestedFault, f
 export function playedSteps(session: Session, name: string): readonly ControllerStep[] {
   const replay = replays.get(session);
   const steps = controllerSteps(session.trace, name);
-  const isShown = replay?.name === name && replay.place === placeOf(session) && session.state.pace !== 'live';
+  const isShown = replay?.name === name && replay.place === placeOf(session) && !session.state.isLive;
   return isShown ? replay.withVerdict(steps) : steps;
 }

@@ -36,7 +36,7 @@ interface Instant {
 function useInstant(name: string): Instant {
   const session = useSession();
   const hasOwnSteps = useSessionState(({ place, replay }) => place.kind !== 'lesson' && replay === null);
-  const isLive = useSessionState(({ pace }) => pace === 'live');
+  const isLive = useSessionState(({ isLive }) => isLive);
   const about = useSessionState(insideAboutOf);
   const inside = useInsideStep();
   const us = useAtPlayhead((_, now) => now);

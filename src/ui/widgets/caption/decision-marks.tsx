@@ -2,9 +2,9 @@ import { useMemo } from 'react';
 import type { StoryStep } from '../../narration/story-step.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useStoryStep, useStorySteps, useSession } from '../../session/hooks.ts';
-import { groupDecisionStages } from '../../widgets/caption/decision-stages.ts';
+import { groupDecisionStages } from './decision-stages.ts';
 import type { Playhead } from '../../playback/playhead.ts';
-import { Progress, type ProgressGroup } from '../../widgets/caption/progress.tsx';
+import { Progress, type ProgressGroup } from './progress.tsx';
 
 /** More would be too thin to be hit. */
 const MARKS_MAX = 48;
