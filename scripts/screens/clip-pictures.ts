@@ -190,7 +190,7 @@ async function stoppedClips(session: Session): Promise<Clips> {
 
 /** By the name of the layer, `tour` or `stopped`. */
 export async function architectureClips(): Promise<ReadonlyMap<string, Clips>> {
-  const { session } = await TimedSession.open('live');
+  const { session } = await TimedSession.open();
   await openArchitecture(session, { tour: true });
   await advance(session, SHOWN_AT_IN_US);
   await startSideFederation(session, () => ({ ...localEngine(), end: () => undefined }));

@@ -16,10 +16,10 @@ const LESSON = {
   place: { kind: 'lesson', id: 'first-pod', title: { en: '', 'zh-CN': '' }, step: 1 },
 } as const;
 
-const presenting = { before: { depth: 1, textSize: 'normal', theme: 'dark' }, sinceMs: 0 } as const;
+const presenting = { before: { textSize: 'normal', theme: 'dark' }, sinceMs: 0 } as const;
 
 test('a lesson has the large caption, and no panels or transport', () => {
-  expect(layoutOf({ ...LESSON, depth: 1 })).toMatchObject({
+  expect(layoutOf({ ...LESSON })).toMatchObject({
     caption: 'story',
     side: null,
     panels: null,
@@ -29,49 +29,45 @@ test('a lesson has the large caption, and no panels or transport', () => {
 
 test('outside lessons, the Architecture view has the whole canvas, with the transport', () => {
   const place = { kind: 'architecture', cluster: 'own' } as const;
-  const layout = layoutOf({ canvas: architectureCanvas(), place, depth: 1 }, true);
+  const layout = layoutOf({ canvas: architectureCanvas(), place }, true);
   expect(layout).toMatchObject({ caption: null, side: null, hasTransport: true, isDrawer: true });
-  expect(layoutOf({ canvas: architectureCanvas(), depth: 1, ...LESSON }).caption).toBe('story');
-});
-
-test('on a phone, a lesson drops the transport wherever it has a caption', () => {
-  const hasTransport = (change: Partial<SessionState>) =>
-    pageLayoutOf({ ...initialState, ...change }, { isNarrow: true, isPhone: true, hasSelection: false })
-      .hasTransport;
-  expect(hasTransport({ depth: 2 })).toBe(false);
-  expect(hasTransport({ depth: 3 })).toBe(true);
-  expect(hasTransport({ depth: 2, ...PLAYGROUND })).toBe(true);
+  expect(layoutOf({ canvas: architectureCanvas(), ...LESSON }).caption).toBe('story');
 });
 
 test.each<Partial<SessionState>>([
-  { depth: 1 },
-  { depth: 2, canvas: insideCanvas('etcd-1') },
-  { depth: 1, canvas: decisionCanvas('pods/default/web') },
-  { depth: 1, presenting },
-  { depth: 1, presenting, ...PLAYGROUND },
+  {},
+  { canvas: insideCanvas('etcd-1') },
+  { canvas: decisionCanvas('pods/default/web') },
+  { presenting },
+  { presenting, ...PLAYGROUND },
 ])('the drawer starts closed and can be opened: %o', (state) => {
   expect(layoutOf(state).panels).toBeNull();
   expect(layoutOf({ ...state, drawerOpen: true }).panels).toBe('open');
 });
 
-test.each([1, 2, 3] as const)(
-  'at depth %i the Playground has the transport, panels and inspector',
-  (depth) => {
-    expect(layoutOf({ ...PLAYGROUND, pace: 'live', depth }, true)).toMatchObject({
+test('in Live, the Playground has the transport, panels and inspector', () => {
+  expect(layoutOf({ ...PLAYGROUND, isLive: true }, true)).toMatchObject({
+    caption: null,
+    hasTransport: true,
+    panels: 'open',
+    side: 'inspector',
+  });
+});
+
+test('Present has only its own player', () => {
+  for (const isLive of [true, false])
+    expect(layoutOf({ ...PLAYGROUND, presenting, isLive })).toMatchObject({
       caption: null,
-      hasTransport: true,
-      panels: 'open',
-      side: 'inspector',
+      hasTransport: false,
     });
-  },
-);
+});
 
 test('in the Playground, the terminal keeps its side, and folds for the views that need the whole width', () => {
   const placeOf = (change: Partial<SessionState>) => {
     const { isBeside, panels } = layoutOf({ ...PLAYGROUND, ...change });
     return `${isBeside ? 'beside' : 'below'} ${panels}`;
   };
-  for (const change of [{}, { depth: 3 }, { canvas: { kind: 'objects' } }] as const)
+  for (const change of [{}, { canvas: { kind: 'objects' } }] as const)
     expect(placeOf(change)).toBe('beside open');
   for (const change of [
     { canvas: architectureCanvas() },
@@ -81,18 +77,17 @@ test('in the Playground, the terminal keeps its side, and folds for the views th
     expect(placeOf(change)).toBe('beside collapsed');
     expect(placeOf({ ...change, drawerOpen: true })).toBe('beside open');
   }
-  expect(placeOf({ ...LESSON, depth: 2 })).toBe('below open');
+  expect(placeOf({ ...LESSON, drawerOpen: true })).toBe('below open');
   const narrow = { isNarrow: true, isPhone: false, hasSelection: false };
   expect(pageLayoutOf({ ...initialState, ...PLAYGROUND }, narrow).isBeside).toBe(false);
 });
 
-test('the Playground shows a caption in slow motion', () => {
-  expect(layoutOf({ ...PLAYGROUND, pace: 'slow' }).caption).toBe('slim');
+test('the Playground shows a caption in a story', () => {
+  expect(layoutOf({ ...PLAYGROUND, isLive: false }).caption).toBe('slim');
 });
 
-test('the Objects view has an inspector at Story depth, and no request list at Wire depth', () => {
-  expect(layoutOf({ canvas: { kind: 'objects' }, depth: 1 }, true).side).toBe('inspector');
-  expect(layoutOf({ canvas: { kind: 'objects' }, depth: 3 }).isWire).toBe(false);
+test('the Objects view has an inspector', () => {
+  expect(layoutOf({ canvas: { kind: 'objects' } }, true).side).toBe('inspector');
 });
 
 test('the guided tour has no transport', () => {
@@ -112,10 +107,13 @@ test('one line replaces the panels when they are folded, when a card needs room,
     { isTerminalFolded: true },
     { canvas: { kind: 'composer', under: CLUSTER_CANVAS } },
     { canvas: { kind: 'pending', pod: 'pods/default/web', under: CLUSTER_CANVAS } },
-    { presenting, depth: 1 },
+    { presenting },
   ] as const)
     expect(layoutOf({ ...PLAYGROUND, ...change })).toMatchObject({ hasPrompt: true, panels: null });
-  for (const change of [{ menu: 'nodes/node-1' }, { ...LESSON, isTerminalFolded: true }] as const)
+  for (const change of [
+    { menu: 'nodes/node-1' },
+    { ...LESSON, isTerminalFolded: true, drawerOpen: true },
+  ] as const)
     expect(layoutOf({ ...PLAYGROUND, ...change })).toMatchObject({ hasPrompt: false, panels: 'open' });
 });
 

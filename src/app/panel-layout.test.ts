@@ -4,11 +4,9 @@ import { defaultPanelHeight, defaultPanelWidth, type PanelContext } from './pane
 const playground: PanelContext = {
   hasStoryLayout: false,
   tab: 'terminal',
-  isWire: false,
   isDrawer: false,
   hasTransport: true,
   isNarrow: false,
-  isLargeText: false,
   isArchitecture: false,
 };
 

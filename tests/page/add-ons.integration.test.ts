@@ -3,12 +3,12 @@ import { setInside } from '../../src/ui/session/change-canvas.ts';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { changeWorld, openTab } from './support/controls.ts';
-import { openInSlowMotion } from './support/slow-motion.ts';
+import { openPaused } from './support/paused.ts';
 import { terminalOf, typeLine } from './support/terminal.ts';
 import { advanceBy, performAndAdvance, runAndAdvance } from './support/time.ts';
 
 test('the Dashboard lets a viewer try a deletion, and shows the API server’s refusal', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   await page.keyboard.press('Control+k');
   const search = page.getByRole('dialog', { name: 'Search and run' });
   await search.getByRole('combobox').fill('headlamp');

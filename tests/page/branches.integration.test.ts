@@ -3,7 +3,7 @@ import type { Locator } from './driver/locator.ts';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { openWithFirstPod, phaseOfWeb } from './support/first-pod.ts';
-import { reloadInSlowMotion } from './support/slow-motion.ts';
+import { reloadPaused } from './support/paused.ts';
 import { runInTerminal } from './support/terminal.ts';
 import {
   advanceBy,
@@ -61,7 +61,7 @@ test('a reload restores the branches, their names and the playhead, even if the 
   const before = await hashes();
 
   await page.finish(page.session.saveNow());
-  await reloadInSlowMotion(page);
+  await reloadPaused(page);
   await expect(branchButton(page)).toContainText('without web 2 of 2');
   expect(nowUs(page)).toBe(placeUs);
   expect(await hashes()).toEqual(before);

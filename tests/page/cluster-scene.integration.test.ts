@@ -4,7 +4,7 @@ import type { TestPage } from './driver/test-page.ts';
 import { changeWorld } from './support/controls.ts';
 import { RUN_WEB } from './support/first-pod.ts';
 import { buttonOf, sceneOf } from './support/regions.ts';
-import { openInSlowMotion, reloadInSlowMotion } from './support/slow-motion.ts';
+import { openPaused, reloadPaused } from './support/paused.ts';
 import { typeLine } from './support/terminal.ts';
 import { actionCount, advanceBy, performAndAdvance, runAndAdvance } from './support/time.ts';
 
@@ -28,7 +28,7 @@ test('a Pod moves to its node in Live, and is shown as dead when the node loses 
 });
 
 test('system Pods are hidden until they are expanded or selected', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   const { session } = page;
   const pods = page.locator('[data-pod]');
   await buttonOf(page, /^\+\d system Pods?$/)
@@ -44,15 +44,15 @@ test('system Pods are hidden until they are expanded or selected', async () => {
 });
 
 test('only the node without power has the note that the API still reports it as Ready', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   await performAndAdvance(page, { kind: 'fault', fault: { kind: 'power-off', machine: 'node-1' } }, 0);
   await runAndAdvance(page, 'kubectl get nodes', 5_000_000);
   await expect(page.getByRole('region', { name: /^node-1,/ })).toContainText('API says Ready');
   await expect(page.locator('text').filter({ hasText: 'API says Ready' })).toHaveCount(1);
 });
 
-test('an unschedulable Pod is shown with its reason at every depth, and opens Why Pending', async () => {
-  const page = await openInSlowMotion(1);
+test('an unschedulable Pod is shown with its reason, and opens Why Pending', async () => {
+  const page = await openPaused();
   const manifest = {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -63,16 +63,13 @@ test('an unschedulable Pod is shown with its reason at every depth, and opens Wh
   const pod = page
     .getByRole('main')
     .getByRole('button', { name: 'Pod giant, Pending: no node has 64 CPUs free' });
-  for (const depth of [2, 3, 1] as const) {
-    await page.input(() => page.session.set({ depth }));
-    await expect(pod).toBeVisible();
-  }
+  await expect(pod).toBeVisible();
   await pod.click();
   expect(page.session.state.canvas).toMatchObject({ kind: 'pending', pod: 'pods/default/giant' });
 });
 
 test('etcd is one card while all its members are healthy', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   const card = (name: string | RegExp) => page.getByRole('main').getByRole('button', { name });
   const crash = (part: string) =>
     performAndAdvance(page, { kind: 'fault', fault: { kind: 'crash', part } }, 5_000_000);
@@ -96,7 +93,7 @@ test('etcd is one card while all its members are healthy', async () => {
 });
 
 test('a card is moved with keys and buttons, and its place is undone, saved and reset', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   const card = page.locator('[data-card][data-id="kubectl"]');
   const outline = card.locator('[role="button"] > rect:last-child').first();
   const position = async () => `${await outline.getAttribute('x')} ${await outline.getAttribute('y')}`;
@@ -112,7 +109,7 @@ test('a card is moved with keys and buttons, and its place is undone, saved and 
   await page.getByRole('button', { name: 'Undo' }).click();
   await page.eventually(position).toBe(moved);
 
-  await reloadInSlowMotion(page);
+  await reloadPaused(page);
   await page.eventually(position).toBe(moved);
   await buttonOf(page, 'Reset the layout').click();
   await page.eventually(position).toBe(original);
@@ -126,7 +123,7 @@ test('a card is moved with keys and buttons, and its place is undone, saved and 
 });
 
 test('a cluster of 50 nodes counts and filters its Pods, and the previous cluster is kept', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   const openCluster = async (name: RegExp) => {
     await buttonOf(page, /^Cluster: /).click();
     await page.getByRole('radio', { name }).click();

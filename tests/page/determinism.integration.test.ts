@@ -8,7 +8,7 @@ import { runScenarioFile } from '../../src/host/node/run-scenario.ts';
 import { TestBrowser } from './driver/test-browser.ts';
 import { resetCluster } from './support/controls.ts';
 import { podOf, podRow, podsTable, showPods } from './support/pods.ts';
-import { openInSlowMotion } from './support/slow-motion.ts';
+import { openPaused } from './support/paused.ts';
 import { runInTerminal } from './support/terminal.ts';
 import {
   advanceBy,
@@ -54,7 +54,7 @@ test('a scenario has the same hash on the command line and in the page, and anot
 });
 
 test('an action in the past opens a branch, and leaves the first branch unchanged', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   await showPods(page);
   await computeFirstPodLifecycle(page);
   const actedUs = nowUs(page);
@@ -86,7 +86,7 @@ test('an action in the past opens a branch, and leaves the first branch unchange
 });
 
 test('Undo removes an action, Redo repeats it, and Reset restores the booted cluster', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   await showPods(page);
   const booted = await hashesAt(page, BOOTED_US);
   await computeFirstPodLifecycle(page);
@@ -115,7 +115,7 @@ test('Undo removes an action, Redo repeats it, and Reset restores the booted clu
 });
 
 test('after a long session, Reset stays at 12 s, and Undo returns to the old instant', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   await runAndAdvance(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3', 0);
   await goToInstant(page, LONG_SESSION_IN_US);
   await resetCluster(page);

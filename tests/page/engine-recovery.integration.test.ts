@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { podRow, showPods } from './support/pods.ts';
-import { openInSlowMotion } from './support/slow-motion.ts';
+import { openPaused } from './support/paused.ts';
 import { runInTerminal, terminalOf, typeLine } from './support/terminal.ts';
 import { actionCount, advanceBy, computeFirstPodLifecycle, hashesAt, nowUs } from './support/time.ts';
 
@@ -12,7 +12,7 @@ const crashEngine = (page: TestPage): void =>
   page.workers.at(-1)?.send({ kind: 'broken', message: 'planted failure', stack: '' });
 
 test('an engine that crashes or hangs is reported, and replaced at the same instant', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   await showPods(page);
   await computeFirstPodLifecycle(page);
   await advanceBy(page, 8_000_000);

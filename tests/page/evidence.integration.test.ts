@@ -52,7 +52,7 @@ test('an arrow opens its request down to the WAL, a card its version, and Next c
 
   await page.locator('[data-cites="inferred"]').first().click();
   await expect(panel).toContainText(/Not observed.*This has not happened yet.*Inferred from/);
-  await captionOf(page).getByRole('button', { name: 'Next', exact: true }).click();
+  await captionOf(page).getByRole('button', { name: /^Next/ }).click();
   await expect(panel).toHaveCount(0);
   await page.eventually(() => page.session.playhead.us).toBeGreaterThan(us);
 });

@@ -3,7 +3,7 @@ import { openPage, TestBrowser } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { runningLesson } from './support/lessons.ts';
 import { expectPlace } from './support/places.ts';
-import { openInSlowMotion } from './support/slow-motion.ts';
+import { openPaused } from './support/paused.ts';
 import { advanceBy, goToInstant, runAndAdvance } from './support/time.ts';
 
 const CREATE = 'kubectl create deployment web --image=nginx --replicas=3';
@@ -32,7 +32,7 @@ async function savedSvg(page: TestPage): Promise<string> {
 }
 
 test('a replay is exported as its step, its Outcome, an animation and a sequence diagram', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   await advanceBy(page, 7_000_000);
   await runAndAdvance(page, CREATE, 10_000_000);
   await page.getByRole('button', { name: CREATE }).click();
@@ -88,7 +88,7 @@ test('Live offers the latest command, with a warning only for a link that has a 
 });
 
 test('a read keeps the share link if a link would find the cluster in another state', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   await runAndAdvance(page, `${CREATE} &`, 200_000);
   await runAndAdvance(page, 'kubectl get pods', 2_000_000);
   await openExport(page);

@@ -3,7 +3,7 @@ import type { TestPage } from './driver/test-page.ts';
 import { inspectOnScene, openTab } from './support/controls.ts';
 import { nodeOfWeb, openWithFirstPod, phaseOfWeb, RUN_WEB, selectPost } from './support/first-pod.ts';
 import { buttonOf, inspectorOf } from './support/regions.ts';
-import { openInSlowMotion } from './support/slow-motion.ts';
+import { openPaused } from './support/paused.ts';
 import { runInTerminal } from './support/terminal.ts';
 import { actionCount, advanceBy, goToInstant, hashesAt, nowUs, runAndAdvance } from './support/time.ts';
 
@@ -17,7 +17,7 @@ async function undo(page: TestPage): Promise<void> {
 }
 
 test('a node is switched off from its card, healed from the list of faults, and both are undone', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   await runAndAdvance(page, RUN_WEB, 12_000_000);
   expect(phaseOfWeb(page)).toBe('Running');
   const node = nodeOfWeb(page);
@@ -51,7 +51,7 @@ test('a node is switched off from its card, healed from the list of faults, and 
 });
 
 test('at Story depth, the keyboard reaches a fault for each etcd member', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   await buttonOf(page, 'etcd').press('Enter');
   const more = page.getByRole('region', { name: /^Selected: etcd-/ }).getByRole('button', { name: 'More …' });
   await more.press('Enter');
@@ -63,7 +63,7 @@ test('at Story depth, the keyboard reaches a fault for each etcd member', async 
 });
 
 test('Break something lists every fault, and can be searched', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   await openTab(page, 'Faults');
   await page.getByRole('button', { name: 'Break something' }).click();
   const menu = menuOf(page);
@@ -82,7 +82,7 @@ test('Break something lists every fault, and can be searched', async () => {
 });
 
 test('a Pod’s menu is about the Pod, and leads to its node’s menu', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   await runAndAdvance(page, RUN_WEB, 12_000_000);
   page.session.openFaultMenu({ kind: 'pod', id: 'pods/default/web' }, 400, 200);
   const item = (name: string | RegExp) => menuOf(page).getByRole('menuitem', { name });
@@ -120,7 +120,7 @@ test('a message in flight is dropped with the keyboard, and Undo brings it back'
 });
 
 test('a link is cut from its menu, which changes the trace’s hash', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   const laterUs = nowUs(page) + 2_000_000;
   await page.getByRole('button', { name: 'Raft from etcd-1 to etcd-2' }).press('Shift+F10');
   await page.getByRole('menuitem', { name: 'Cut etcd-1 ↔ etcd-2' }).click();

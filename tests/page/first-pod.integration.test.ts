@@ -2,16 +2,13 @@ import { expect, test } from 'vitest';
 import type { TestPage } from './driver/test-page.ts';
 import { openWithFirstPod } from './support/first-pod.ts';
 import { podRow, podsTable, showPods } from './support/pods.ts';
-import { buttonOf, captionOf, messagesInFlight } from './support/regions.ts';
-import { openInSlowMotion } from './support/slow-motion.ts';
+import { buttonOf, captionOf, nextOf } from './support/regions.ts';
+import { openPaused } from './support/paused.ts';
 import { runInTerminal, terminalOf } from './support/terminal.ts';
 import { advanceBy, expectOneInstant, goToInstant, hashesAt, nowUs } from './support/time.ts';
 
-const firstRequest = (page: TestPage) =>
-  messagesInFlight(page).getByRole('button', { name: /^GET \/api.* from kubectl/ });
-
 async function openEmptyCluster(): Promise<TestPage> {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   await showPods(page);
   return page;
 }
@@ -20,12 +17,7 @@ test('one click leads from an empty cluster to a running Pod', async () => {
   const page = await openEmptyCluster();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await page.getByRole('button', { name: 'Run an nginx Pod' }).click();
-  await expect(firstRequest(page)).toBeVisible();
-  await expect(captionOf(page)).toContainText('kubectl');
-
-  await buttonOf(page, /^Pace/).click();
-  await page.getByRole('radio', { name: '0.25 s' }).click();
-  page.session.playhead.setPace({ speed: 100 });
+  await expect(nextOf(page)).toContainText('run web');
   await expect(podRow(page, 'web')).toContainText('Running');
   await buttonOf(page, 'Pause').click();
   await expect(terminalOf(page)).toContainText('pod/web created');
@@ -34,18 +26,17 @@ test('one click leads from an empty cluster to a running Pod', async () => {
   await expectOneInstant(page);
 
   const latestUs = nowUs(page);
-  await buttonOf(page, /^Pace/).click();
-  await page.getByRole('button', { name: 'To the start' }).click();
-  await page.keyboard.press('Escape');
+  await page.getByRole('slider', { name: 'Timeline' }).press('Home');
   expect(nowUs(page)).toBe(0);
   await page.getByRole('slider', { name: 'Timeline' }).press('End');
-  expect(nowUs(page)).toBe(latestUs);
+  expect(nowUs(page)).toBeGreaterThanOrEqual(latestUs);
 });
 
 test('the keyboard starts, pauses, speeds up and rewinds the first Pod', async () => {
   const page = await openEmptyCluster();
   await page.getByRole('button', { name: 'Run an nginx Pod' }).press('Enter');
-  await expect(firstRequest(page)).toBeVisible();
+  await expect(nextOf(page)).toContainText('run web');
+  await page.locator('#map').focus();
   await page.keyboard.press('Space');
   await expect(buttonOf(page, 'Play')).toBeVisible();
   const pausedUs = nowUs(page);
@@ -61,10 +52,12 @@ test('the keyboard starts, pauses, speeds up and rewinds the first Pod', async (
   const end = await hashesAt(page, nowUs(page));
   for (let i = 0; i < 6; i += 1) await page.keyboard.press('PageUp');
   expect(nowUs(page)).toBeLessThan(end.atUs);
+  await expect(captionOf(page)).toBeVisible();
   await page.keyboard.press('Home');
   expect(nowUs(page)).toBe(0);
   await page.keyboard.press('End');
-  expect(await hashesAt(page, nowUs(page))).toEqual(end);
+  expect(nowUs(page)).toBeGreaterThanOrEqual(end.atUs);
+  expect(await hashesAt(page, end.atUs)).toEqual(end);
 });
 
 test('the Pods table matches the output of kubectl get pods', async () => {

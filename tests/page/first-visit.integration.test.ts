@@ -1,42 +1,39 @@
 /** The first Pod in the user's own cluster, with nothing chosen or saved. */
 import { expect, test } from 'vitest';
 import { TestBrowser } from './driver/test-browser.ts';
-import type { TestPage } from './driver/test-page.ts';
 import { podOf } from './support/pods.ts';
-import { openInSlowMotion } from './support/slow-motion.ts';
+import { openPaused } from './support/paused.ts';
+import { captionOf, nextOf } from './support/regions.ts';
 import { actionCount, advanceBy, goToInstant } from './support/time.ts';
 
 const LAPTOP = { width: 1366, height: 768 };
 
-const captionOf = (page: TestPage) => page.getByRole('region', { name: 'What happens and why' });
-const nextOf = (page: TestPage) => captionOf(page).getByRole('button', { name: 'Next', exact: true });
-
 test('Next alone leads to Running', async () => {
-  const page = await openInSlowMotion(1, LAPTOP);
+  const page = await openPaused(LAPTOP);
   const [caption, next] = [captionOf(page), nextOf(page)];
   await expect(page.getByRole('complementary', { name: 'Evidence' })).toHaveCount(0);
 
   await page.finish(page.session.runFirstPod());
-  await expect(next).toBeVisible();
-  for (let presses = 1; next.current() !== undefined; presses += 1) {
+  await expect(next).toContainText('run web');
+  for (let presses = 1; (await next.getAttribute('data-next')) !== 'live'; presses += 1) {
     expect(presses).toBeLessThanOrEqual(14);
-    const before = await caption.getAttribute('data-caption');
+    const before = caption.current()?.getAttribute('data-caption');
     await next.click();
-    await page.eventually(() => caption.getAttribute('data-caption')).not.toBe(before);
+    await page.eventually(() => caption.current()?.getAttribute('data-caption')).not.toBe(before);
     // A press during a motion would only finish it.
     await page.input(() => page.session.playhead.finishMotion());
   }
-  await expect(caption).toContainText('Pod web is Running.');
+  await expect(caption).toContainText('running');
   expect(podOf(page, 'web')?.status?.phase).toBe('Running');
 });
 
-test('in Present, the last chapter skips to the end', async () => {
-  const page = await openInSlowMotion(1, LAPTOP);
-  const running = page.getByRole('list', { name: 'Chapters' }).getByRole('button', { name: /^Running/ });
+test('in Present, the clicker runs the first Pod, and the last mark skips to its Outcome', async () => {
+  const page = await openPaused(LAPTOP);
   await page.keyboard.press('p');
-  await page.finish(page.session.runFirstPod());
-  await running.click();
-  await expect(captionOf(page)).toContainText('Pod web is Running.');
+  await expect(page.getByRole('button', { name: 'Run an nginx Pod' })).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await page.getByRole('list', { name: 'Chapters and steps' }).getByRole('button').last().click();
+  expect(podOf(page, 'web')?.status?.phase).toBe('Running');
 });
 
 test('a command that comes before the cluster has booted still runs', async () => {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
+import { leaveChapter } from './support/controls.ts';
 import { podOf } from './support/pods.ts';
 import { buttonOf } from './support/regions.ts';
 import { promptOf } from './support/terminal.ts';
@@ -30,7 +31,7 @@ async function clickAndAdvance(page: TestPage, name: string, inUs: number): Prom
 test('the mouse alone submits Pods, adds a node, scales, rolls back and drains', async () => {
   const page = await openSampleCluster();
   await buttonOf(page, 'Submit').click();
-  await buttonOf(page, 'Skip to result').click();
+  await leaveChapter(page);
   await page.getByRole('switch', { name: 'Slow motion' }).click();
   for (const name of ['shop', 'blog', 'chat', 'mail']) {
     await clickAndAdvance(page, 'Submit', 1_000_000);
@@ -106,7 +107,7 @@ test('a Pod that is bound by hand to the best node matches the scheduler’s cho
   await expect(buttonOf(page, /^Change the new Pod/)).toContainText('By hand');
   await buttonOf(page, 'Submit').click();
   await buttonOf(page, 'Bind to node-2').click();
-  await buttonOf(page, 'Skip to result').click();
+  await leaveChapter(page);
   await expect(headingOf(page, 'as the scheduler would have')).toBeVisible();
 });
 

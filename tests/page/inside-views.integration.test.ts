@@ -7,7 +7,7 @@ import type { TestPage } from './driver/test-page.ts';
 import { changeWorld } from './support/controls.ts';
 import { nodeOfWeb, openWithFirstPod, RUN_WEB } from './support/first-pod.ts';
 import { buttonOf, insideViewOf, inspectorOf } from './support/regions.ts';
-import { openInSlowMotion } from './support/slow-motion.ts';
+import { openPaused } from './support/paused.ts';
 import { goToEvent, nowUs, performAndAdvance, runAndAdvance } from './support/time.ts';
 
 const pictureOf = (page: TestPage, form: string) => page.locator(`[data-subject^="${form}:"]`);
@@ -54,7 +54,7 @@ test('the scene beside an inside view shows messages, and leads to other compone
 });
 
 test('kube-apiserver shows where a request stopped, an earlier request, and the watches', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   await runAndAdvance(page, RUN_WEB, 3_000_000);
   await runAndAdvance(page, 'kubectl run Shop --image=nginx:1.27', 3_000_000);
   setInside(page.session, { part: 'kube-apiserver/cp-1' });
@@ -75,7 +75,7 @@ test('kube-apiserver shows where a request stopped, an earlier request, and the 
 });
 
 test('the controller manager shows the object that each controller reconciled', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   await runAndAdvance(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3', 3_000_000);
   setInside(page.session, { part: 'kube-controller-manager/cp-1' });
   await expect(pictureOf(page, 'selector')).toContainText('ReplicaSet controller');
@@ -86,7 +86,7 @@ test('the controller manager shows the object that each controller reconciled', 
 });
 
 test('a playlist that names a deleted view opens the form that replaces it', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   await runAndAdvance(page, 'kubectl create deployment shop --image=nginx:1.27', 3_000_000);
   for (const [component, view, form] of [
     ['kube-apiserver', 'watchers', 'watches'],
@@ -109,7 +109,7 @@ test('a playlist that names a deleted view opens the form that replaces it', asy
 });
 
 test('the kubelet follows a Pod, and shows its IP address', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   await runAndAdvance(page, RUN_WEB, 8_000_000);
   const pod = JSON.stringify(page.session.trace.objectAt('pods/default/web', nowUs(page)));
   const ip = /"podIP":"([\d.]+)"/.exec(pod)?.[1] ?? 'no IP address';

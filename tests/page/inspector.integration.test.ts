@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { inspectOnScene } from './support/controls.ts';
+import { chooseSpeed, inspectOnScene } from './support/controls.ts';
 import { goToPost, openWithFirstPod, phaseOfWeb, RUN_WEB, selectPost } from './support/first-pod.ts';
 import { podRow, showPods } from './support/pods.ts';
 import { buttonOf, captionOf, inspectorOf, messagesInFlight } from './support/regions.ts';
-import { openInSlowMotion } from './support/slow-motion.ts';
+import { openPaused } from './support/paused.ts';
 import { advanceBy, expectOneInstant, goToEvent, goToInstant, runAndAdvance } from './support/time.ts';
 
 /** A text code without a translation is shown as it is. */
@@ -52,6 +52,7 @@ test('every type of message is explained, with its cause, in both languages', as
 
 test('a click inspects a message, a Pod, a link or a component', async () => {
   const page = await openWithFirstPod();
+  await chooseSpeed(page, '1/1000×');
   await goToEvent(page, { kind: 'hop', wire: 'cri', verb: 'PullImage' }, 0.5);
   const inspector = inspectorOf(page);
   await messagesInFlight(page)
@@ -114,6 +115,7 @@ test('a deleted Pod and a delivered message stay selected', async () => {
   expect(phaseOfWeb(page)).toBeUndefined();
   await expect(inspector).toContainText(/deleted at \d+\.\d{3} \d{3} s/);
 
+  await chooseSpeed(page, '1/1000×');
   await goToPost(page);
   await messagesInFlight(page)
     .getByRole('button', { name: /^POST / })
@@ -127,7 +129,7 @@ test('a deleted Pod and a delivered message stay selected', async () => {
 });
 
 test('an event that carries a Reason shows it', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   await runAndAdvance(
     page,
     'kubectl create cronjob tick --image=busybox:1.36 --schedule="0 3 * * *"',
@@ -139,7 +141,7 @@ test('an event that carries a Reason shows it', async () => {
 });
 
 test('a Pod lists its init containers', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   const spec = { initContainers: [{ name: 'prep', image: 'busybox:1.36', command: ['sleep', '99'] }] };
   await runAndAdvance(page, `${RUN_WEB} --overrides='${JSON.stringify({ spec })}'`, 4_000_000);
   await showPods(page);

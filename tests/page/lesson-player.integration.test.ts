@@ -18,7 +18,7 @@ test('a lesson is found by its question, answered on the map, left and resumed, 
   await page.getByRole('searchbox').fill('What happens after I press Enter on kubectl run?');
   await page.getByRole('button', { name: /^Your first Pod: from kubectl run to Running/ }).click();
   await expect(caption).toContainText('What does the cluster do when you run this command?');
-  page.session.playhead.setPace({ speed: 100 });
+  page.session.playhead.setSpeed(100);
   const answers = page.getByRole('group', { name: /^Which component will start the container/ });
   await expect(answers.getByRole('button', { name: 'etcd' })).toBeVisible();
   await answers.getByRole('button', { name: 'kube-scheduler' }).click();
@@ -43,7 +43,7 @@ test('a lesson is found by its question, answered on the map, left and resumed, 
   await detour.getByRole('button', { name: 'Back to the lesson' }).click();
   await feedback.getByRole('button', { name: 'Continue' }).click();
   await page.getByRole('button', { name: 'Run “ngnix”' }).click();
-  page.session.playhead.setPace({ speed: 100 });
+  page.session.playhead.setSpeed(100);
   await expect(caption).toContainText('bad-image cannot start');
 });
 

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import type { TestPage } from './driver/test-page.ts';
 import { podRow, podsTable, showPods } from './support/pods.ts';
-import { openInSlowMotion } from './support/slow-motion.ts';
+import { openPaused } from './support/paused.ts';
 import { runInTerminal, terminalOf } from './support/terminal.ts';
 import { advanceBy } from './support/time.ts';
 
 const editorOf = (page: TestPage) => page.getByRole('region', { name: 'Editor', exact: true });
 
 async function openEditor(): Promise<TestPage> {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   await showPods(page);
   await page.getByRole('tab', { name: 'Editor' }).click();
   return page;

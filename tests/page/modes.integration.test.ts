@@ -12,7 +12,7 @@ test('the address opens and follows the mode and view, and switching loses nothi
   const page = await openPage('/?mode=playground&view=pods');
   await expect(page.getByText('Ignored “view=pods” in the URL.')).toBeVisible();
   await expect(page.locator('[data-session="t1"] .xterm-helper-textarea')).toBeFocused();
-  expect(page.session.state).toMatchObject({ pace: 'live', playing: true });
+  expect(page.session.state).toMatchObject({ isLive: true, playing: true });
   await page.keyboard.type('kubectl get no');
   await radio(page, 'Objects').click();
   expect(page.url()).toMatch(/\?mode=playground&view=objects$/);

@@ -6,7 +6,7 @@ import { isShown } from './driver/layout.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { changeWorld, resetCluster } from './support/controls.ts';
 import { expectPlace } from './support/places.ts';
-import { openInSlowMotion } from './support/slow-motion.ts';
+import { openPaused } from './support/paused.ts';
 import { actionCount, hashesAt } from './support/time.ts';
 
 const SEED = testSize('MONKEY_SEED', 1);
@@ -90,7 +90,7 @@ async function returnToPlayground(page: TestPage): Promise<void> {
 test('random input causes no error, and Reset restores the first cluster', {
   timeout: TIMEOUT_IN_MS,
 }, async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   const booted = await hashesAt(page, BOOTED_US);
   const { world } = page.session.state;
   const random = new WordStream(new Int32Array(streamSeed(SEED, 'clicks')), 0);

@@ -1,12 +1,22 @@
 import { expect, test } from 'vitest';
 import { IS_FULL_RUN } from '../../src/base/testing/test-size.ts';
 import type { TestPage } from './driver/test-page.ts';
+import { chooseSpeed } from './support/controls.ts';
 import { goToPost, openWithFirstPod, phaseOfWeb, selectPost } from './support/first-pod.ts';
 import { podRow, showPods } from './support/pods.ts';
-import { buttonOf, inspectorOf, messagesInFlight } from './support/regions.ts';
-import { openInSlowMotion, reloadInSlowMotion } from './support/slow-motion.ts';
+import { buttonOf, inspectorOf } from './support/regions.ts';
+import { openPaused, reloadPaused } from './support/paused.ts';
 import { terminalOf } from './support/terminal.ts';
-import { advanceBy, expectOneInstant, goToInstant, type Hashes, hashesAt, nowUs } from './support/time.ts';
+import {
+  advanceBy,
+  expectOneInstant,
+  goToInstant,
+  goToStoryStep,
+  type Hashes,
+  hashesAt,
+  nowUs,
+  playLatest,
+} from './support/time.ts';
 import { untranslatedCodes } from './support/untranslated.ts';
 
 const HASH_SAMPLES = IS_FULL_RUN ? 16 : 4;
@@ -41,9 +51,7 @@ test('stepping back to the start and forward again passes through the same state
   expect(back.length).toBeGreaterThan(100);
   await goToInstant(page, 5_000);
   expect(stepUntil(page, -1, 0).at(-1)).toBeLessThan(1_000);
-  await buttonOf(page, /^Pace/).click();
-  await page.getByRole('button', { name: 'To the start' }).click();
-  await page.keyboard.press('Escape');
+  await page.keyboard.press('Home');
   expect(nowUs(page)).toBe(0);
   await expect(podRow(page, 'web')).toHaveCount(0);
   await expect(terminalOf(page)).not.toContainText('pod/web created');
@@ -56,7 +64,7 @@ test('stepping back to the start and forward again passes through the same state
   expect(new Set(hashes.map(({ stateHash }) => stateHash)).size).toBeGreaterThan((HASH_SAMPLES * 5) / 8);
 });
 
-test('keys and buttons go forward and back by message, by step and by bookmark', async () => {
+test('keys go forward and back by message and by bookmark', async () => {
   const page = await openWithFirstPod();
   await goToPost(page);
   const start = await hashesAt(page, nowUs(page));
@@ -71,14 +79,10 @@ test('keys and buttons go forward and back by message, by step and by bookmark',
     (key: string) => page.getByRole('region', { name: 'Time' }).press(key),
   ]) {
     await expectRoundTrip(press, 'ArrowRight', 'ArrowLeft');
-    await expectRoundTrip(press, 'PageDown', 'PageUp');
+    await expect(inspectorOf(page)).toContainText('POST');
     await selectPost(page);
   }
   expect(await hashesAt(page, start.atUs)).toEqual(start);
-  await buttonOf(page, /^Pace/).click();
-  const click = (name: string) => page.getByRole('button', { name }).click();
-  await expectRoundTrip(click, 'Next message', 'Previous message');
-  await page.keyboard.press('Escape');
 
   await page.keyboard.press('j');
   const bookmarkUs = nowUs(page);
@@ -123,24 +127,20 @@ test('Go to finds a time, a message number, a resourceVersion and a word', async
   await expectOneInstant(page);
 });
 
-test('changing the depth keeps the instant and the state', async () => {
+test('2 opens Evidence on the step’s first arrow, 1 closes it, and 3 opens Trace at the same instant', async () => {
   const page = await openWithFirstPod();
-  await selectPost(page);
-  await advanceBy(page, 60_000);
-  const before = await hashesAt(page, nowUs(page));
-  const switchDepth = async (key: string, depth: string, pane: string) => {
-    await page.keyboard.press(key);
-    await expect(page.locator(`[data-depth="${depth}"]`)).toBeVisible();
-    for (const name of [pane, 'Cluster scene'])
-      await expect(page.locator(`[aria-label="${name}"]`)).toHaveAttribute('data-t', String(before.atUs));
-  };
-  await switchDepth('3', 'wire', 'Time');
-  const requests = page.getByRole('region', { name: 'Requests', exact: true });
-  await expect(requests.locator('[aria-current]')).toHaveCount(1);
-  await switchDepth('1', 'story', 'What happens and why');
-  expect(messagesInFlight(page).getByRole('button').elements().length).toBeLessThanOrEqual(12);
-  await switchDepth('2', 'components', 'Time');
-  expect(await hashesAt(page, before.atUs)).toEqual(before);
+  await playLatest(page);
+  await goToStoryStep(page, 'bind');
+  const us = nowUs(page);
+  await page.keyboard.press('2');
+  await expect(inspectorOf(page)).toContainText('kube-scheduler');
+  await page.keyboard.press('1');
+  await expect(inspectorOf(page)).toHaveCount(0);
+  await page.keyboard.press('3');
+  await expect(page.getByRole('tab', { name: 'Trace', selected: true })).toBeVisible();
+  expect(nowUs(page)).toBe(us);
+  await page.keyboard.press('2');
+  await expect(inspectorOf(page)).toContainText('kube-apiserver');
 });
 
 test('a bookmark is named, reached with J and L, kept after a reload, and deleted', async () => {
@@ -160,7 +160,7 @@ test('a bookmark is named, reached with J and L, kept after a reload, and delete
   expect(nowUs(page)).toBe(markedUs);
 
   await page.finish(page.session.saveNow());
-  await reloadInSlowMotion(page);
+  await reloadPaused(page);
   await expect(bookmark).toBeVisible();
   await goToInstant(page, markedUs + 1_000);
   await bookmark.click();
@@ -171,16 +171,12 @@ test('a bookmark is named, reached with J and L, kept after a reload, and delete
 });
 
 test('the speed changes during playback, which pauses exactly when a Pod becomes Running', async () => {
-  const page = await openInSlowMotion();
-  await buttonOf(page, /^Pace/).click();
-  const menu = page.getByRole('dialog', { name: 'Pace' });
-  await menu.getByRole('checkbox', { name: 'a Pod becomes Running' }).click();
-  const speed = menu.getByRole('slider', { name: 'Speed, logarithmic' });
-  await expect(speed).toHaveAttribute('aria-valuetext', '× 1');
+  const page = await openPaused();
+  await page.input(() => page.session.set({ pauseWhen: ['pod-running'] }));
   await page.finish(page.session.runFirstPod());
   await expect(buttonOf(page, 'Pause')).toBeVisible();
-  await speed.fill((await speed.getAttribute('max')) ?? '');
-  await expect(speed).toHaveAttribute('aria-valuetext', '× 100');
+  await chooseSpeed(page, '100×');
+  await expect(buttonOf(page, 'Speed: 100×')).toBeVisible();
   await expect(page.getByRole('status').filter({ hasText: 'Paused: a Pod became Running.' })).toBeVisible();
   expect(page.session.state.playing).toBe(false);
   expect(phaseOfWeb(page)).toBe('Running');

@@ -5,6 +5,7 @@ import { setInside } from '../../src/ui/session/change-canvas.ts';
 import { lessonOf } from '../../src/ui/session/place.ts';
 import { openPage, TestBrowser } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
+import { leaveChapter } from './support/controls.ts';
 import { runningLesson } from './support/lessons.ts';
 import { expectPlace } from './support/places.ts';
 import { promptOf, runInTerminal, terminalOf, typeInPrompt } from './support/terminal.ts';
@@ -35,21 +36,20 @@ test('a teacher runs a command, replays it, and acts on a Pod and a node without
   await button(page, /^Present/).click();
   await typeInPrompt(page, 'kubectl run web --image=nginx:1.27');
 
-  await button(page, /^Replay$/).click();
   const replay = page.getByRole('region', { name: 'Replay', exact: true });
-  await expect(replay.getByRole('button', { name: 'Back to Live' })).toBeVisible();
+  await expect(replay.getByRole('button', { name: 'Live', exact: true })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(replay).toHaveCount(0);
   await expect(button(page, 'Tools')).toBeVisible();
   await page.keyboard.press('r');
-  await replay.getByRole('button', { name: 'Exit replay' }).click();
+  await leaveChapter(page);
   await page
     .eventually(() => page.session.state)
-    .toMatchObject({ replay: null, pace: 'live', playing: true });
+    .toMatchObject({ replay: null, isLive: true, playing: true });
 
   await button(page, /^Pod web, Running/).click();
   await button(page, 'Delete this Pod').click();
-  await button(page, 'Skip to result').click();
+  await leaveChapter(page);
   await expect(promptOf(page)).toContainText('deleted');
   await button(page, /^node-1, /).click();
   await expect(button(page, 'Power off')).toBeVisible();

@@ -50,7 +50,7 @@ test('a link shows all its commands, and has the steps of its figure in the page
   await expect(captionOf(page).locator('h2')).toHaveText(captions[1] ?? '');
   for (const text of [...SCALE.commands, 'File ns.yaml', '# 100%41 & more'])
     await expect(commandsOf(page)).toContainText(text);
-  const marks = page.getByRole('list', { name: 'Chapters of the replay' }).getByRole('button');
+  const marks = page.getByRole('list', { name: 'Chapters and steps' }).getByRole('button');
   expect(marks.elements().map((mark) => mark.getAttribute('aria-label'))).toEqual(captions);
   await page.locator('#map').press('PageDown');
   await expect(captionOf(page).locator('h2')).toHaveText(captions[2] ?? '');

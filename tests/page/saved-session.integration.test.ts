@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { TestBrowser } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { podRow, showPods } from './support/pods.ts';
-import { openInSlowMotion, reloadInSlowMotion } from './support/slow-motion.ts';
+import { openPaused, reloadPaused } from './support/paused.ts';
 import { advanceBy, computeFirstPodLifecycle, goToInstant, hashesAt, nowUs } from './support/time.ts';
 
 const FIRST = 'kubectl run first --image=nginx:1.27';
@@ -21,12 +21,12 @@ const linesByBranch = (page: TestPage) =>
   );
 
 test('a reload restores the session at the same instant', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   await computeFirstPodLifecycle(page);
   await advanceBy(page, 3_333_333);
   const before = await hashesAt(page, nowUs(page));
   await page.finish(page.session.saveNow());
-  await reloadInSlowMotion(page);
+  await reloadPaused(page);
   expect(nowUs(page)).toBe(before.atUs);
   expect(await hashesAt(page, before.atUs)).toEqual(before);
   await showPods(page);
@@ -35,7 +35,7 @@ test('a reload restores the session at the same instant', async () => {
 });
 
 test('while storage is slow the page says so, and then restores the session', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   await runAndPause(page, FIRST);
   await goToInstant(page, 14_000_000);
   page.profile.storageGate.hold();
@@ -55,7 +55,7 @@ test('while storage is slow the page says so, and then restores the session', as
 test.each([1, 10])(
   'work done while storage takes %i s becomes a branch of the saved session',
   async (seconds) => {
-    const page = await openInSlowMotion();
+    const page = await openPaused();
     await runAndPause(page, FIRST);
     page.profile.storageGate.hold();
     await page.reload();

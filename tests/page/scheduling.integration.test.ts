@@ -4,7 +4,7 @@ import { openOnCanvas, setInside } from '../../src/ui/session/change-canvas.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { changeWorld, inspectOnScene } from './support/controls.ts';
 import { buttonOf, insideViewOf } from './support/regions.ts';
-import { openInSlowMotion } from './support/slow-motion.ts';
+import { openPaused } from './support/paused.ts';
 import { actionCount, goToInstant, goToStoryStep, runAndAdvance } from './support/time.ts';
 
 const apply = (page: TestPage, manifest: object, inUs: number) =>
@@ -21,7 +21,7 @@ const decisionOf = (page: TestPage) => page.getByRole('region', { name: 'Which n
 
 /** Schedules a Pod, and opens the table of that decision. */
 async function openDecision(cpu: string): Promise<TestPage> {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   await apply(page, podRequesting({ cpu }), 1_000_000);
   openOnCanvas(page.session, { kind: 'decision', pod: FIRST_POD_KEY });
   await page.getByRole('button', { name: 'Details' }).click();
@@ -30,7 +30,7 @@ async function openDecision(cpu: string): Promise<TestPage> {
 }
 
 test('the scene checks a guess, and What if asks the scheduler again', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   await changeWorld(page, FIRST_POD.preset);
   await runAndAdvance(page, FIRST_POD.setup, 30_000_000, FIRST_POD.files);
   await runAndAdvance(page, FIRST_POD.line, 10_000_000, FIRST_POD.files);
@@ -47,7 +47,7 @@ test('the scene checks a guess, and What if asks the scheduler again', async () 
   await expect(scene).toBeVisible();
 
   await goToStoryStep(page, 'scene.schedule.score');
-  await buttonOf(page, 'Next').click();
+  await buttonOf(page, /^Next/).click();
   await expect(scene).toHaveAttribute('data-motion', 'choose');
   await expect(scene).toContainText('You guessed node-1, but it was filtered out: Insufficient cpu.');
 
@@ -62,9 +62,8 @@ test('the scene checks a guess, and What if asks the scheduler again', async () 
 
   await scene.getByRole('button', { name: 'Whole cluster' }).click();
   await inspectOnScene(page, page.locator('[data-pod="web"]').getByRole('button'));
-  await page.getByRole('button', { name: 'Commands and tools' }).click();
-  await page.getByRole('button', { name: 'Show scheduling' }).click();
-  await expect(scene).toHaveAttribute('data-motion', 'enqueue');
+  await page.getByRole('button', { name: 'Follow this Pod' }).click();
+  await expect(scene).toHaveAttribute('data-motion', 'submit');
 });
 
 test('the table has the whole decision, and the player keeps the scene’s steps', async () => {
@@ -80,7 +79,7 @@ test('an unschedulable Pod has no scores, and each node has its reason', async (
 });
 
 test('the scheduler explains why each node was rejected, and what would have to change', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   await runAndAdvance(page, 'kubectl taint node node-3 gpu=yes:NoSchedule', 2_000_000);
   await apply(page, podRequesting({ cpu: '2', memory: '24Gi' }), 2_000_000);
   setInside(page.session, { part: 'kube-scheduler/cp-1', view: 'details' });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { TestPage } from './driver/test-page.ts';
-import { openInSlowMotion } from './support/slow-motion.ts';
+import { openPaused } from './support/paused.ts';
 import { advanceBy } from './support/time.ts';
 
 const searchOf = (page: TestPage) => page.getByRole('dialog', { name: 'Search and run' });
 
 test('the search says when nothing matches, previews a kubectl command and injects a fault', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   await page.keyboard.press('Control+k');
   const search = searchOf(page);
   const query = search.getByRole('combobox');
@@ -25,7 +25,7 @@ test('the search says when nothing matches, previews a kubectl command and injec
 });
 
 test('the search opens objects, tables and problems, and understands Chinese on the English page', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   const search = searchOf(page);
   const choose = async (query: string, firstResult: RegExp) => {
     await page.keyboard.press('Control+k');

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { openPage, TestBrowser } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
-import { chooseInPaceMenu, shareLink } from './support/controls.ts';
+import { shareLink } from './support/controls.ts';
 import { expectPlace } from './support/places.ts';
-import { openInSlowMotion } from './support/slow-motion.ts';
+import { openPaused } from './support/paused.ts';
 import {
   actionCount,
   advanceBy,
@@ -19,8 +19,8 @@ async function runCommand(page: TestPage, line: string): Promise<void> {
 }
 
 test('a shared moment opens in the same state in another browser, without changing its preferences', async () => {
-  const view = { depth: 3, locale: 'zh-CN' } as const;
-  const page = await openInSlowMotion(1);
+  const view = { locale: 'zh-CN' } as const;
+  const page = await openPaused();
   await computeFirstPodLifecycle(page);
   await advanceBy(page, 2_345_678);
   await performAndAdvance(page, { kind: 'fault', fault: { kind: 'crash', part: 'etcd-2' } }, 1_234_567);
@@ -43,22 +43,22 @@ test('a shared moment opens in the same state in another browser, without changi
   expect(other.session.state).toMatchObject(view);
 
   const later = await browser.open();
-  expect(later.session.state).toMatchObject({ depth: 2, locale: 'en' });
+  expect(later.session.state).toMatchObject({ locale: 'en' });
 });
 
 test('the user’s own choice replaces a preference from a link, also after a reload', async () => {
-  const sender = await openInSlowMotion(1);
-  sender.session.set({ depth: 3 });
+  const sender = await openPaused();
+  sender.session.set({ locale: 'zh-CN' });
   const page = await openPage(await shareLink(sender));
-  await page.eventually(() => page.session.state.depth).toBe(3);
-  await chooseInPaceMenu(page, 'Story');
+  await page.eventually(() => page.session.state.locale).toBe('zh-CN');
+  await page.input(() => page.session.set({ locale: 'en' }));
   await page.reload();
   await expectPlace(page, 'playground');
-  expect(page.session.state.depth).toBe(1);
+  expect(page.session.state.locale).toBe('en');
 });
 
 test('a link pasted into an open tab opens, and one click returns to the user’s session', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   await computeFirstPodLifecycle(page);
   const sharedUs = nowUs(page);
   const link = await shareLink(page);
@@ -74,7 +74,7 @@ test('a link pasted into an open tab opens, and one click returns to the user’
 });
 
 test('a truncated link is reported with its readable part, and the session is unchanged', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   await computeFirstPodLifecycle(page);
   await goToInstant(page, 15_000_000);
   const link = await shareLink(page);

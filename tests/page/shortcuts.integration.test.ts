@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { openWithFirstPod, selectPost } from './support/first-pod.ts';
-import { buttonOf, insideViewOf } from './support/regions.ts';
-import { openInSlowMotion, reloadInSlowMotion } from './support/slow-motion.ts';
+import { buttonOf, insideViewOf, nextOf } from './support/regions.ts';
+import { openPaused, reloadPaused } from './support/paused.ts';
 import { goToEvent, nowUs } from './support/time.ts';
 
 test('Space plays, even right after a click on another button', async () => {
   const page = await openWithFirstPod();
-  await buttonOf(page, 'Next').click();
-  await expect(buttonOf(page, 'Play')).toBeVisible();
+  await nextOf(page).click();
+  await expect(nextOf(page)).toContainText('Step 2');
   await page.keyboard.press('Space');
   await expect(buttonOf(page, 'Pause')).toBeVisible();
 });
@@ -61,29 +61,26 @@ test('the command palette opens inside views, and Escape closes them', async () 
 });
 
 test('a reassigned key is saved and shown, and is ignored while composing or with shortcuts off', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openPaused();
   await page.keyboard.press('?');
   const dialog = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
-  await dialog.getByRole('button', { name: /^Trace ?: 3/ }).click();
+  await dialog.getByRole('button', { name: /^Open Trace ?: 3/ }).click();
   await page.keyboard.press('x');
   await expect(dialog.getByRole('status')).toContainText('X is already used for “Break the selected item”');
   await page.keyboard.press('u');
-  await expect(dialog.getByRole('status')).toHaveText('“Trace” is now U.');
+  await expect(dialog.getByRole('status')).toHaveText('“Open Trace” is now U.');
 
-  await reloadInSlowMotion(page);
+  await reloadPaused(page);
   const { session, window } = page;
-  await buttonOf(page, /^Pace/).click();
-  await expect(page.getByRole('radio', { name: 'Trace' })).toHaveAttribute('title', 'Trace (U)');
-  await page.keyboard.press('Escape');
   await page.keyboard.press('3');
   const composed = new window.KeyboardEvent('keydown', { key: 'u', isComposing: true, bubbles: true });
   await page.input(() => window.document.body.dispatchEvent(composed));
   await page.input(() => session.set({ shortcutsOn: false }));
   await page.keyboard.press('u');
-  expect(session.state.depth).toBe(1);
+  expect(session.state.bottomTab).toBe('terminal');
   await page.input(() => session.set({ shortcutsOn: true }));
   await page.keyboard.press('u');
-  expect(session.state.depth).toBe(3);
+  expect(session.state.bottomTab).toBe('trace');
   await page.keyboard.press('Control+k');
-  await expect(page.getByRole('option', { name: 'Trace U' })).toHaveCount(1);
+  await expect(page.getByRole('option', { name: 'Open Trace U' })).toHaveCount(1);
 });

@@ -6,7 +6,7 @@ import type { TestPage } from './driver/test-page.ts';
 import { openTab } from './support/controls.ts';
 import { editorText } from './support/editor.ts';
 import { podRow, podsTable, showPods } from './support/pods.ts';
-import { openInSlowMotion } from './support/slow-motion.ts';
+import { openPaused } from './support/paused.ts';
 import { runInTerminal, terminalOf, typeLine } from './support/terminal.ts';
 import { advanceBy } from './support/time.ts';
 
@@ -14,7 +14,7 @@ import { advanceBy } from './support/time.ts';
 const TUTORIAL_STEPS = testSize('TUTORIAL_STEPS', 4, Infinity);
 
 test('a Pod is run, inspected and deleted from the terminal', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   const run = (line: string) => runInTerminal(page, line);
   await showPods(page);
   expect(await run('kubectl run a --image=nginx:1.27')).toBe('pod/a created');
@@ -40,7 +40,7 @@ test('a Pod is run, inspected and deleted from the terminal', async () => {
 });
 
 test('a Deployment is created, updated, rolled back and scaled from the terminal', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   const run = (line: string) => runInTerminal(page, line);
   expect(await run('create deployment shop --image=nginx:1.27 --replicas=2')).toBe(
     'deployment.apps/shop created',
@@ -70,7 +70,7 @@ test('a Deployment is created, updated, rolled back and scaled from the terminal
 });
 
 test('kubectl uses tokens, debugs a Pod, suggests a lesson and opens the editor', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   const run = (line: string) => runInTerminal(page, line);
   expect(await run('kubectl get secrets --token=$(kubectl create token default)')).toContain(
     'User "system:serviceaccount:default:default" cannot list resource "secrets"',

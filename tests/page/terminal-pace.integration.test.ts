@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { openInSlowMotion } from './support/slow-motion.ts';
+import { openPaused } from './support/paused.ts';
 import { terminalOf, typeLine } from './support/terminal.ts';
 
 test('a paused command is skipped, the queued one follows, and the first is replayed', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   const terminal = terminalOf(page);
+  page.session.playhead.setSpeed(0.001);
   await typeLine(page, 'create configmap a');
   await typeLine(page, 'get configmap a -o name');
-  await expect(terminal).toContainText('Slow motion: the');
   page.session.playhead.pause();
   await expect(terminal).toContainText('Paused. The command continues when time does.');
   await expect(terminal).toContainText('queued: get configmap a -o name');

@@ -1,18 +1,25 @@
 import { expect, test } from 'vitest';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
-import { changeWorld, chooseInPaceMenu } from './support/controls.ts';
+import { changeWorld } from './support/controls.ts';
 import { RUN_WEB } from './support/first-pod.ts';
 import { buttonOf, inspectorOf, sceneOf } from './support/regions.ts';
-import { openInSlowMotion } from './support/slow-motion.ts';
+import { openPaused } from './support/paused.ts';
 import { runInTerminal } from './support/terminal.ts';
-import { advanceBy, goToInstant, nowUs, performAndAdvance, runAndAdvance } from './support/time.ts';
+import {
+  advanceBy,
+  goToInstant,
+  nowUs,
+  performAndAdvance,
+  playLatest,
+  runAndAdvance,
+} from './support/time.ts';
 import { untranslatedCodes } from './support/untranslated.ts';
 
 const sendButtonOf = (page: TestPage) => buttonOf(page, 'Clients, Send requests');
 
 test('external requests reach a Service through a NodePort, and every Pod serves some', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   const send = sendButtonOf(page);
   await expect(send).toHaveCount(0);
   expect(await runInTerminal(page, 'create deployment web --image=nginx:1.27 --replicas=3')).toBe(
@@ -53,7 +60,7 @@ test('external requests reach a Service through a NodePort, and every Pod serves
 });
 
 test('failing requests are marked in the scene, and lead to their diagnosis', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   await runAndAdvance(page, 'kubectl create deployment web --image=nginx:1.27', 15_000_000);
   for (const flags of ['--name=other', '--target-port=8080 --type=NodePort'])
     await runAndAdvance(page, `kubectl expose deployment web --port=80 ${flags}`, 1_000_000);
@@ -85,11 +92,6 @@ test('the load balancer shows each node’s share, drops are counted, and Step a
   const fault = { kind: 'loss', a: 'clients', b: '*', share: 0.8 } as const;
   await performAndAdvance(page, { kind: 'fault', fault }, 5_000_000);
   await expect(scene.getByText(/dropped \d×$/)).toBeVisible();
-
-  const legend = scene.getByRole('list', { name: 'Legend' });
-  await expect(legend).toHaveCount(0);
-  await chooseInPaceMenu(page, 'Step');
-  await expect(legend).toContainText('HTTP watch');
 });
 
 test('the scene names the latest Service, and lists the others on request', async () => {
@@ -111,7 +113,6 @@ test('the scene names the latest Service, and lists the others on request', asyn
 test('stepping follows a request from a Pod through DNS and DNAT, and back', async () => {
   const page = await openPage('/?mode=playground');
   const { playhead, trace } = page.session;
-  await chooseInPaceMenu(page, 'Step');
   for (const command of [
     'create deployment web --image=nginx:1.27 --replicas=2',
     'expose deployment web --port=80',
@@ -121,6 +122,7 @@ test('stepping follows a request from a Pod through DNS and DNAT, and back', asy
     await runAndAdvance(page, `kubectl ${command}`, 8_000_000);
   const service = JSON.stringify(trace.objectAt('services/default/web', playhead.us));
   const clusterIp = /"clusterIP":"([\d.]+)"/.exec(service)?.[1] ?? 'no ClusterIP';
+  await playLatest(page);
   const lookup = page.session.storySteps.find(
     ({ form }) => form?.name === 'packet' && form.keys[0] === 'dns',
   );

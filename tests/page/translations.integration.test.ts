@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import type { SessionState } from '../../src/ui/session/state.ts';
 import { insideCanvas } from '../../src/ui/session/testing/canvases.ts';
 import type { TestPage } from './driver/test-page.ts';
-import { openInSlowMotion } from './support/slow-motion.ts';
-import { computeFirstPodLifecycle, goToEvent } from './support/time.ts';
+import { openPaused } from './support/paused.ts';
+import { computeFirstPodLifecycle, goToEvent, playLatest } from './support/time.ts';
 import { untranslatedCodes } from './support/untranslated.ts';
 
 /** Each row changes what the previous one left. */
@@ -15,8 +15,7 @@ const VIEWS: Readonly<Record<string, Partial<SessionState>>> = {
   shortcuts: { faultMenu: null, overlay: 'shortcuts' },
   'X-ray of the scheduler': { overlay: null, canvas: insideCanvas('kube-scheduler/cp-1') },
   'X-ray of etcd': { canvas: insideCanvas('etcd-1') },
-  Story: { canvas: { kind: 'cluster' }, depth: 1 },
-  Trace: { depth: 3 },
+  Trace: { canvas: { kind: 'cluster' }, bottomTab: 'trace' },
 };
 const CHINESE = /[\u4e00-\u9fff]/;
 
@@ -27,7 +26,7 @@ async function expectTranslated(page: TestPage, view: string): Promise<void> {
 }
 
 test.each(['en', 'zh-CN'])('no view shows a translation code in %s', async (locale) => {
-  const page = await openInSlowMotion(2, { preferences: { locale } });
+  const page = await openPaused({ preferences: { locale } });
   expect(page.root.lang).toBe(locale);
   await expectTranslated(page, 'first screen');
   await computeFirstPodLifecycle(page);
@@ -40,20 +39,19 @@ test.each(['en', 'zh-CN'])('no view shows a translation code in %s', async (loca
 });
 
 test('every step of the first Pod has a Chinese caption', async () => {
-  const page = await openInSlowMotion();
-  const { playhead, trace } = page.session;
+  const page = await openPaused();
+  const { player, playhead } = page.session;
   await computeFirstPodLifecycle(page);
-  playhead.step(1, 'storyStep');
+  await playLatest(page);
   page.session.set({ locale: 'zh-CN' });
   await expect(page.locator('[data-caption]')).toContainText(CHINESE);
   expect(page.root.lang).toBe('zh-CN');
 
   const lines = page.locator('[data-caption] h2, [data-caption] p:not([role="log"] p)');
-  const runningUs = trace.objectHistory('pods/default/web').at(-1)?.atUs ?? 0;
   const captions = new Set<string>();
-  for (let beforeUs = -1; playhead.us < runningUs && playhead.us !== beforeUs; ) {
-    beforeUs = playhead.us;
-    await page.input(() => playhead.step(1, 'hop'));
+  while (player.nextMove().kind === 'step') {
+    await page.input(() => player.step(1));
+    await page.input(() => playhead.finishMotion());
     for (const { textContent } of lines.elements()) captions.add(textContent);
   }
   expect(captions.size).toBeGreaterThan(10);

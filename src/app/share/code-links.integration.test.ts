@@ -6,12 +6,12 @@ import { parseMomentRecord } from '../../ui/storage/link/moment-record.ts';
 import { finishOpening } from './finish-opening.ts';
 
 test('a link that is made in the Code tab opens that tab and its file', async () => {
-  const { session: sender } = await TimedSession.open('live');
-  sender.set({ codeFile: 'owner', depth: 2 });
+  const { session: sender } = await TimedSession.open();
+  sender.set({ codeFile: 'owner' });
   expect(await currentMomentRecord(sender)).not.toHaveProperty('code');
   openPanel(sender, 'code');
   const moment = parseMomentRecord(await currentMomentRecord(sender));
-  const { session } = await TimedSession.open('live');
+  const { session } = await TimedSession.open();
   await session.openShared(moment);
   await finishOpening(session, moment);
   expect([showsCode(session.state), session.state.codeFile]).toEqual([true, 'owner']);

@@ -1,13 +1,10 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { streamSeed, WordStream } from '../../base/hashing/random-stream.ts';
 import { testSize } from '../../base/testing/test-size.ts';
 import { translatorFor } from '../../ui/kit/i18n.ts';
 import { progressAt, storyStepAt } from '../../ui/narration/story-step.ts';
-import { startReplay } from '../../ui/panels/transport/start-replay.ts';
 import { decisionPodOf, withView } from '../../ui/session/canvas.ts';
 import { currentMomentRecord } from '../../ui/session/current-moment.ts';
-import { latestPromptAt } from '../../ui/session/latest-action.ts';
-import type { ReplayStory } from '../../ui/session/replay-story.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { TimedSession } from '../../ui/session/testing/timed-session.ts';
 import { compareRuns } from '../../ui/session/open-moment.ts';
@@ -22,7 +19,6 @@ import type { SharedMoment } from '../../ui/storage/shared-moment.ts';
 import { resolveEmbedContent } from '../embed/embed-content.ts';
 import { embedSteps } from '../steps/embed-steps.ts';
 import { goToStep } from '../steps/go-to-step.ts';
-import { replayLatest } from '../embed/live-moment.ts';
 import { openEmbedContent } from '../embed/open-embed-content.ts';
 import { openAsBranch, openMoment } from './open-moment.ts';
 
@@ -46,7 +42,7 @@ const OPENERS = {
 };
 
 async function opened(form: keyof typeof OPENERS, record: MomentRecord): Promise<Session> {
-  const { session } = await TimedSession.open('live');
+  const { session } = await TimedSession.open();
   await OPENERS[form](session, record);
   return session;
 }
@@ -55,7 +51,6 @@ function screenOf({ state, storySteps, playhead }: Session) {
   const step = storyStepAt(storySteps, playhead.us);
   return {
     prompt: state.replay?.prompt,
-    expansions: state.replay?.story.expansions,
     inside: decisionPodOf(state),
     captions: storySteps.map(({ what, why }) => `${t.say(what)} ${t.say(why)}`),
     position: step && [storySteps.indexOf(step), progressAt(step, playhead.us)],
@@ -68,7 +63,7 @@ test.each(SEEDS)(
   async (seed) => {
     const random = new WordStream(new Int32Array(streamSeed(seed, 'replay-links')), 0);
     const pick = <T>(items: readonly T[]) => items[random.between(0, 10_000) % items.length] as T;
-    const page = await TimedSession.open('live');
+    const page = await TimedSession.open();
     const { session } = page;
     // The first two begin at the same instant.
     const commands = [
@@ -85,17 +80,12 @@ test.each(SEEDS)(
     const prompt =
       commands[seed % 4] ?? pick(session.trace.notes.filter(({ code }) => code === 'root.fault'));
     session.set({
-      depth: pick([1, 2, 2, 3] as const),
       canvas: withView(session.state.canvas, pick(['cluster', 'objects'] as const)),
     });
-    await startReplay(session, prompt);
+    await session.player.play([prompt]);
     session.playhead.pause();
-    const story = session.state.replay?.story as ReplayStory;
-    for (let level = seed % 3; level >= 0; level -= 1) {
-      const { atUs, standUs } = pick(session.storySteps.slice(0, -1));
-      session.playhead.seek(Math.ceil(atUs + (standUs - atUs) * pick([0.3, 0.7, 1])));
-      if (level > 0) story.expand();
-    }
+    const { atUs, standUs } = pick(session.storySteps.slice(0, -1));
+    session.playhead.seek(Math.ceil(atUs + (standUs - atUs) * pick([0.3, 0.7, 1])));
     const shown = screenOf(session);
     expect(shown.prompt).toBe(prompt);
     const record = await currentMomentRecord(session);
@@ -107,10 +97,10 @@ test.each(SEEDS)(
 );
 
 async function recordOfReplay(): Promise<MomentRecord> {
-  const page = await TimedSession.open('live');
+  const page = await TimedSession.open();
   const prompt = await page.type('kubectl run web --image=nginx:1.27');
   await page.wait(10, 500);
-  await startReplay(page.session, prompt);
+  await page.session.player.play([prompt]);
   return currentMomentRecord(page.session);
 }
 
@@ -118,7 +108,7 @@ test('an embedded replay stops at both ends', async () => {
   const session = await opened('embed', await recordOfReplay());
   const steps = embedSteps(session);
   await goToStep(session, 1000);
-  session.playhead.step(1, 'storyStep');
+  session.player.step(1);
   session.playhead.finishMotion();
   expect(storyStepAt(session.storySteps, session.playhead.us)).toBe(steps.at(-1));
   session.playhead.seek(0);
@@ -135,21 +125,58 @@ test('if the replayed action is missing, the link opens at its time and says so'
   expect(state.banners.map(({ text }) => text.code)).toContain('transport.replay.missing');
 });
 
-test('an embed made in Live keeps that pace, and returns to it after its Replay', async () => {
-  const page = await TimedSession.open('live');
+test('an embed made in Live opens paused, and Next plays its latest action', async () => {
+  const page = await TimedSession.open();
   await page.type('kubectl run web --image=nginx:1.27');
   await page.wait(10, 500);
   const session = await opened('embed', await currentMomentRecord(page.session));
-  const place = () => ({
-    us: session.playhead.us,
-    pace: session.state.pace,
-    isPlaying: session.playhead.playing,
-  });
-  expect(place()).toEqual({ us: Math.floor(page.session.playhead.us), pace: 'live', isPlaying: false });
-  const before = place();
-  const prompt = latestPromptAt(session.trace, before.us);
-  if (prompt !== undefined) await replayLatest(session, prompt);
-  expect(session.state.replay?.prompt).toMatchObject({ text: 'kubectl run web --image=nginx:1.27' });
+  const us = Math.floor(page.session.playhead.us);
+  expect(session.state).toMatchObject({ playheadUs: us, isLive: true, playing: false });
+  session.player.step(1);
+  await expect
+    .poll(() => session.state.replay?.prompt)
+    .toMatchObject({ text: 'kubectl run web --image=nginx:1.27' });
   session.playhead.seek(session.storySteps.at(-1)?.atUs ?? 0);
-  expect(place()).toEqual(before);
+  expect(session.state).toMatchObject({ playheadUs: us, isLive: true });
+});
+
+describe('a link of an earlier release', () => {
+  /** In the middle of the story, from a page in slow motion, which named no mode. */
+  async function oldRecord(more: object): Promise<MomentRecord> {
+    const page = await TimedSession.open();
+    const { atUs } = await page.type('kubectl run web --image=nginx:1.27');
+    await page.wait(10, 500);
+    const { mode: _mode, ...record } = await currentMomentRecord(page.session, { atUs: atUs + 500_000 });
+    return { ...record, ...more };
+  }
+
+  test.each([
+    [1, { wantsEvidence: false }],
+    [2, { wantsEvidence: true }],
+  ])('at depth %i opens the step that contains its instant', async (depth, expected) => {
+    const record = await oldRecord({ depth });
+    const session = await opened('link', record);
+    expect(session.state).toMatchObject({ playheadUs: record['atUs'], playing: false, ...expected });
+    expect(storyStepAt(session.storySteps, session.playhead.us)?.kind).toBe('replay');
+  });
+
+  test('at depth 3 opens the Trace tab at its instant', async () => {
+    const record = await oldRecord({ depth: 3 });
+    const { state } = await opened('link', record);
+    expect(state).toMatchObject({
+      playheadUs: record['atUs'],
+      playing: false,
+      bottomTab: 'trace',
+      replay: null,
+    });
+  });
+
+  test('with an expanded step opens at its instant, and new links name no depth', async () => {
+    const plain = await recordOfReplay();
+    expect(plain).not.toHaveProperty('depth');
+    const atUs = Number(plain['atUs']) + 500_000;
+    const replay = { ...(plain['replay'] as object), expansions: [{ returnUs: atUs }] };
+    const { state } = await opened('link', { ...plain, atUs, replay, depth: 1, release: '0.4.0', run: '' });
+    expect([state.playheadUs, state.replay?.prompt.kind]).toEqual([atUs, 'log']);
+  });
 });

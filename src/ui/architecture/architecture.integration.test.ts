@@ -62,7 +62,7 @@ function outlineOf(layer: ArchitectureLayer) {
 }
 
 beforeAll(async () => {
-  const page = await TimedSession.open('live');
+  const page = await TimedSession.open();
   ({ session } = page);
   await page.type('kubectl run mine --image=nginx:1.27');
   await Promise.all([openArchitecture(session), openArchitecture(session)]);

@@ -23,7 +23,7 @@ test.each([
 ])(
   "the map of a user's %s cluster fits a laptop and a phone",
   async (preset, expected) => {
-    const page = await TimedSession.open('live', memoryJournal(), preset);
+    const page = await TimedSession.open(memoryJournal(), preset);
     await page.type('kubectl create deployment a-name-that-is-too-long --image=nginx:1.27 --replicas=4');
     await page.wait(8, 500);
     const {
@@ -54,7 +54,7 @@ test.each([
 );
 
 test('users have a line only once a Service lets them in, and CoreDNS always has its watch', async () => {
-  const page = await TimedSession.open('live', memoryJournal(), 'standard+dns');
+  const page = await TimedSession.open(memoryJournal(), 'standard+dns');
   const linesNow = () => {
     const [{ state, trace, playhead }, t] = [page.session, translatorFor('en')];
     const { wires } = mapFrameOf(

@@ -16,7 +16,7 @@ test('a new lesson drops a high speed and keeps a low one', async () => {
     [100, 1],
     [0.5, 0.5],
   ] as const) {
-    session.playhead.setPace({ speed });
+    session.playhead.setSpeed(speed);
     await startLesson(session, 'first-pod');
     expect(session.playhead.speed).toBe(expected);
   }

@@ -25,7 +25,7 @@ function hop(atUs: number, lengthInUs: number, background = false): TraceEvent {
 }
 
 function paced(events: readonly TraceEvent[], untilUs: number): PaceMap {
-  const pace = new PaceMap({ hopInSeconds: 1, counts: (event) => !event.background });
+  const pace = new PaceMap({ counts: (event) => !event.background });
   pace.extend(events, untilUs);
   return pace;
 }
@@ -75,7 +75,7 @@ test('known work is shortened, never skipped', () => {
 
 test('both ways of the map agree, also when the trace came in pieces', () => {
   const events = Array.from({ length: 40 }, (_, i) => hop(i * 7_919, 200 + (i % 7) * 90));
-  const pace = new PaceMap({ hopInSeconds: 1, counts: () => true });
+  const pace = new PaceMap({ counts: () => true });
   for (const event of events) pace.extend([event], event.atUs);
   pace.extend([], 400_000);
   for (let us = 0; us < 310_000; us += 1_371) expect(pace.toUs(pace.toSeconds(us))).toBeCloseTo(us, 3);

@@ -37,7 +37,7 @@ const hop = (id: number, atUs: number, dueAtUs: number): HopEvent => ({
 });
 
 function reading(storySteps: readonly StoryStep[], change: Partial<ReadingPace> = {}): ReadingPace {
-  const pace = new PaceMap({ hopInSeconds: 1, counts: () => true });
+  const pace = new PaceMap({ counts: () => true });
   pace.extend([hop(1, 1_000, 1_300), hop(2, 1_400, 1_700), hop(3, 9_000_000, 9_000_300)], 9_000_300);
   return { storySteps, secondsOf: () => 4, pace, knownUs: 9_000_300, quiet: false, ...change };
 }

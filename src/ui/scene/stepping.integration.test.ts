@@ -7,14 +7,13 @@ import { schedulingCyclesOf } from '../narration/decision/cycles.ts';
 import { motionSecondsOf, type StoryStep } from '../narration/story-step.ts';
 import { closeOnCanvas } from '../session/change-canvas.ts';
 import { openDecision } from '../session/open-decision.ts';
-import { setPace } from '../session/pace.ts';
 import { TimedSession } from '../session/testing/timed-session.ts';
 import { PodStory } from '../story/pod-story.ts';
 
 const POD = 'pods/default/web';
 
 async function runPod(): Promise<TimedSession> {
-  const page = await TimedSession.open('live');
+  const page = await TimedSession.open();
   await page.type('kubectl run web --image=nginx:1.27');
   await page.wait(8, 500);
   return page;
@@ -83,8 +82,8 @@ test('closing the decision returns a Live cluster to now', async () => {
 
 test('Back to Live closes the decision', async () => {
   const { session } = (await openAtFirstStep()).page;
-  setPace(session, 'live');
-  expect(session.state).toMatchObject({ canvas: { kind: 'cluster' }, pace: 'live' });
+  session.player.leave();
+  expect(session.state).toMatchObject({ canvas: { kind: 'cluster' }, isLive: true });
   expect([session.playhead.isInPast, session.playhead.playing]).toEqual([false, true]);
 });
 

@@ -18,7 +18,7 @@ test('pictures and films have an instant of their own: the page stays where it i
   await Promise.resolve();
   session.playhead.pause();
   const stoodAtUs = session.playhead.us;
-  const still = openCaptureView(session, { depth: 1 });
+  const still = openCaptureView(session, {});
   still.show(12_000_000, true);
   expect(still.view.state.playheadUs).toBe(12_000_000);
   expect(still.view.state.roster).toEqual(session.state.roster);

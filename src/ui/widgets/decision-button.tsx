@@ -1,13 +1,20 @@
-import { Route } from 'lucide-react';
+import { Route, Scale } from 'lucide-react';
 import { Button } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
 import { schedulingCyclesOf } from '../narration/decision/cycles.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../session/hooks.ts';
-import { followPod } from '../session/open-decision.ts';
+import { followPod, openDecision } from '../session/open-decision.ts';
 import { isLivePlace } from '../session/place.ts';
 
+interface DecisionButtonProps {
+  readonly pod: string;
+  readonly size: 'small' | 'medium';
+  /** Opens the path at the scheduling decision instead of at its start. */
+  readonly isAtDecision?: boolean;
+}
+
 /** Plays a Pod's whole path. There is no button until the scheduler has seen the Pod. */
-export function DecisionButton({ pod, size }: { readonly pod: string; readonly size: 'small' | 'medium' }) {
+export function DecisionButton({ pod, size, isAtDecision = false }: DecisionButtonProps) {
   const t = useText();
   const session = useSession();
   const isFree = useSessionState(({ place, compare }) => isLivePlace(place) && compare === null);
@@ -19,8 +26,12 @@ export function DecisionButton({ pod, size }: { readonly pod: string; readonly s
   });
   if (!isFree || firstUs < 0) return null;
   return (
-    <Button size={size} icon={Route} onClick={() => followPod(session, pod)}>
-      {t('decision.follow')}
+    <Button
+      size={size}
+      icon={isAtDecision ? Scale : Route}
+      onClick={() => (isAtDecision ? openDecision : followPod)(session, pod)}
+    >
+      {t(isAtDecision ? 'decision.open' : 'decision.follow')}
     </Button>
   );
 }

@@ -40,7 +40,7 @@ const IN_FULL_RUN = IS_FULL_RUN ? (['handsOn', 'firstPod'] as const) : [];
 
 test.each(['twoTerminals', ...IN_FULL_RUN] as const)('the %s link replays exactly', async (name) => {
   const { state } = await openLink(OLD.runs[name]);
-  expect(state).toMatchObject({ place: { kind: 'playground' }, canvas: { kind: 'cluster' }, depth: 2 });
+  expect(state).toMatchObject({ place: { kind: 'playground' }, canvas: { kind: 'cluster' } });
 });
 
 test('a link keeps its branch and bookmark, and its moment file holds the same', async () => {

@@ -1,5 +1,4 @@
 import { expect, test, vi } from 'vitest';
-import { startReplay } from '../../../src/ui/panels/transport/start-replay.ts';
 import type { Session } from '../../../src/ui/session/session.ts';
 import { TimedSession } from '../../../src/ui/session/testing/timed-session.ts';
 import { memoryJournal } from '../../../src/ui/storage/journal.ts';
@@ -18,7 +17,7 @@ function dropPast({ trace, playhead }: Session): void {
 
 test('apps keep their colours through a deletion, Replay, an undo, a long run and a reload', async () => {
   const journal = memoryJournal();
-  const page = await TimedSession.open('live', journal);
+  const page = await TimedSession.open(journal);
   const { session } = page;
   const run = async (line: string, seconds = 1) => {
     const prompt = await page.type(line);
@@ -32,7 +31,7 @@ test('apps keep their colours through a deletion, Replay, an undo, a long run an
   const deletion = await run('kubectl delete deployment web', 40);
   expect(coloursIn(session)).toEqual(colours);
 
-  await startReplay(session, deletion);
+  await session.player.play([deletion]);
   expect(session.state.replay).not.toBeNull();
   expect(coloursIn(session)).toEqual(colours);
 
@@ -45,7 +44,7 @@ test('apps keep their colours through a deletion, Replay, an undo, a long run an
   expect(coloursIn(session)).toEqual(colours);
 
   await session.saveNow();
-  const { session: reloaded } = await TimedSession.open('live', journal);
+  const { session: reloaded } = await TimedSession.open(journal);
   dropPast(reloaded);
   expect(coloursIn(reloaded)).toEqual(colours);
 });

@@ -38,7 +38,7 @@ function testerOf(code: string, line = create.line, sample?: string) {
 
 test('the example fails with a stale cache, and the replay repeats that on its own branch after a reload too', async () => {
   const journal = memoryJournal();
-  const page = await TimedSession.open('live', journal, 'nodes-1');
+  const page = await TimedSession.open(journal, 'nodes-1');
   const { session } = page;
   await session.kubectl(`orrery load c.js; ${create.line}`, 't1', { ...create.files, 'c.js': source });
   await page.wait(6, 500);
@@ -64,7 +64,7 @@ test('the example fails with a stale cache, and the replay repeats that on its o
   ]);
   expect((await branchRecord(session)).journal).toEqual(failure.journal);
   await session.saveNow();
-  const reloaded = (await TimedSession.open('step', journal, 'nodes-1')).session;
+  const reloaded = (await TimedSession.open(journal, 'nodes-1')).session;
   const endUs = failure.showAtUs + 5e6;
   await reloaded.waitForFrontier(endUs);
   expect(reloaded.trace.objectsAt(endUs, 'deployments.apps/fault-test/')).toHaveLength(2);

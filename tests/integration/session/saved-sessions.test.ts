@@ -70,14 +70,14 @@ describe('an address that was once given opens for ever', () => {
     const moment = await decodeMomentHash(address);
     const session = await openSession(memoryJournal(), moment);
     await engineIdle(session);
-    const { branches, playheadUs, depth, locale, bookmarks } = session.state;
+    const { branches, playheadUs, locale, bookmarks } = session.state;
     // Their names are drawn by lot: another engine may draw others.
     const pods = session.trace.objectsAt(playheadUs, 'pods/').length;
     const acts = branches.map(({ name, journal }) => `${name} ${journal.length}`).join();
     const opened = [
       playheadUs,
       acts,
-      depth,
+      moment?.view.depth,
       locale,
       ...bookmarks.map(({ name }) => name),
       `${pods} ${pods === 1 ? 'Pod' : 'Pods'}`,
@@ -99,7 +99,6 @@ describe('a moment of a whole session', () => {
     await session.waitForFrontier(17_000_000);
     session.playhead.seek(16_123_456);
     session.set({
-      depth: 3,
       locale: 'zh-CN',
       place: { kind: 'lesson', id: 'gone', title: { en: '', 'zh-CN': '' }, step: 1 },
     });
@@ -111,7 +110,6 @@ describe('a moment of a whole session', () => {
     await compareRuns(there, moment);
     expect(there.state).toMatchObject({
       playheadUs: 16_123_456,
-      depth: 3,
       locale: 'zh-CN',
       banners: [],
     });

@@ -17,7 +17,7 @@ import { POOL_FILES, POOL_LINE } from '../../../src/ui/addons/extensions/control
 const BESIDE_CODE = { width: 644, height: 462 };
 
 test('the replay of a stale cache shows the Pods in kube-apiserver, none in the cache, and the events between', async () => {
-  const page = await TimedSession.open('live', memoryJournal(), 'nodes-1');
+  const page = await TimedSession.open(memoryJournal(), 'nodes-1');
   const { session } = page;
   await session.kubectl(POOL_LINE, 't1', POOL_FILES);
   await page.wait(15, 500);

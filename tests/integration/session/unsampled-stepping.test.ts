@@ -32,7 +32,7 @@ test('where a thousand requests a second come, a step meets every message, and t
   expect(playhead.us).toBeLessThan(fromUs + 210_000);
 
   // Who plays fast looks at none of them.
-  playhead.setPace({ mode: 'ratio', speed: 1 });
+  playhead.setLive(true);
   playhead.play();
   expect(trace.closeSpan).toBe(null);
   playhead.pause();

@@ -3,11 +3,17 @@ import { expect } from 'vitest';
 import type { Locator } from '../driver/locator.ts';
 import type { TestPage } from '../driver/test-page.ts';
 
-/** Chooses a pace or, in the Playground, a depth. */
-export async function chooseInPaceMenu(page: TestPage, name: string): Promise<void> {
-  await page.getByRole('button', { name: /^Pace settings/ }).click();
-  await page.getByRole('dialog', { name: 'Pace' }).getByRole('radio', { name, exact: true }).click();
-  await page.keyboard.press('Escape');
+export async function chooseSpeed(page: TestPage, name: string): Promise<void> {
+  await page.getByRole('button', { name: /^Speed: / }).click();
+  await page.getByRole('menu').getByText(name, { exact: true }).click();
+}
+
+/** Waits for the chapter that Slow motion starts, and goes back to Live. */
+export async function leaveChapter(page: TestPage): Promise<void> {
+  await page
+    .getByRole('region', { name: 'Replay', exact: true })
+    .getByRole('button', { name: 'Live', exact: true })
+    .click();
 }
 
 export async function openTab(page: TestPage, name: string): Promise<void> {

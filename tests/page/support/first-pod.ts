@@ -2,14 +2,14 @@
 import type { BrowserOptions } from '../driver/test-browser.ts';
 import type { TestPage } from '../driver/test-page.ts';
 import { podOf } from './pods.ts';
-import { openInSlowMotion } from './slow-motion.ts';
+import { openPaused } from './paused.ts';
 import { computeFirstPodLifecycle, goToEvent } from './time.ts';
 
 export const RUN_WEB = 'kubectl run web --image=nginx:1.27';
 
-/** Opens the Playground at Components depth, paused, with the Pod's start computed. */
+/** Opens the Playground paused, with the Pod's start computed. */
 export async function openWithFirstPod(options?: BrowserOptions): Promise<TestPage> {
-  const page = await openInSlowMotion(2, options);
+  const page = await openPaused(options);
   await computeFirstPodLifecycle(page);
   return page;
 }

@@ -24,7 +24,7 @@ export async function openLessonFromPalette(page: TestPage, { id, texts }: Lesso
 export async function stepLessonTo(page: TestPage, name: string): Promise<void> {
   const { session } = page;
   session.playhead.pause();
-  session.playhead.setPace({ speed: 100 });
+  session.playhead.setSpeed(100);
   for (let presses = 0; (await runningLesson(page).getAttribute('data-step')) !== name; presses += 1) {
     expect(presses, `key presses on the way to "${name}"`).toBeLessThan(30);
     await page.keyboard.press('PageDown');

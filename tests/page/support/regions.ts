@@ -14,6 +14,9 @@ export const insideViewOf = (page: TestPage): Locator => page.getByRole('region'
 export const messagesInFlight = (page: TestPage): Locator =>
   page.getByRole('group', { name: 'Messages in flight' });
 
+/** Next, whatever it is about to do. */
+export const nextOf = (page: TestPage): Locator => page.locator('button[data-next]');
+
 /** A string must be the button's whole name. */
 export const buttonOf = (page: TestPage, name: string | RegExp): Locator =>
   page.getByRole('button', { name, exact: true });

@@ -36,6 +36,13 @@ export const runAndAdvance = (
   files: Readonly<Record<string, string>> = {},
 ): Promise<void> => performAndAdvance(page, { kind: 'kubectl', session: 't1', line, files }, inUs);
 
+/** Opens the latest action's chapter, and pauses at the end of its first step. */
+export async function playLatest(page: TestPage): Promise<void> {
+  const { player, playhead } = page.session;
+  await page.finish(player.playLatest({ playsOn: false }));
+  await page.input(() => playhead.finishMotion());
+}
+
 /** Pauses at the end of the first story step whose caption code contains `code`. */
 export async function goToStoryStep(page: TestPage, code: string): Promise<void> {
   const step = await page.until(() => {

@@ -6,7 +6,7 @@ import { shownPartAt } from './card-fault.ts';
 const REPLICAS = ['kube-apiserver/cp-1', 'kube-apiserver/cp-2', 'kube-apiserver/cp-3'] as const;
 
 test("kube-apiserver's card shows a healthy replica when one is isolated", async () => {
-  const { session } = await TimedSession.open('live', memoryJournal(), 'ha');
+  const { session } = await TimedSession.open(memoryJournal(), 'ha');
   const us = Math.floor(session.playhead.us) + 1_000_000;
   await session.actAsIs({ kind: 'fault', fault: { kind: 'isolate', part: REPLICAS[0] } });
   await new Promise((resolve) => void setTimeout(resolve));

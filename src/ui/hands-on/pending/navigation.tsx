@@ -89,7 +89,7 @@ export function Navigation({ pod }: { readonly pod: string }) {
           <>
             <ActionsButton subject={pod} size="medium" />
             <IconButton icon={Info} look="plain" label={t('hands.details')} onClick={inspect} />
-            <DecisionButton pod={pod} size="medium" />
+            <DecisionButton pod={pod} size="medium" isAtDecision />
           </>
         )}
       </div>

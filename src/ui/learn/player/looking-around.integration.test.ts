@@ -95,7 +95,7 @@ test.each(IS_FULL_RUN ? WITH_TASK : IN_EVERY_RUN)(
 
     await enter(solution.line);
     expect(commands().at(-1)?.exit?.text).toBe('0');
-    session.playhead.setPace({ speed: 20 });
+    session.playhead.setSpeed(20);
     await play(2_000, () => step() !== task);
     expect(step()).toBe(lesson.steps[lesson.steps.findIndex((one) => one === task) + 1]);
     expect(session.state.branches).toHaveLength(1);

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { readLesson } from '../../../lessons/format/read-lesson.ts';
 import { prepareOpening } from '../../lesson-state/fast-forward.ts';
 import { lessonMomentAt } from '../../lesson-state/lesson-narration.ts';
-import { setPace, stepStory } from '../../session/pace.ts';
 import { togglePresenting } from '../../session/presenting.ts';
 import { playLesson } from './play-lesson.ts';
 import { Frames, openSession, turn } from './testing/run-lesson.ts';
@@ -22,7 +21,7 @@ async function start(yaml: string) {
       .text;
   };
   const next = () => {
-    stepStory(session, 1);
+    session.player.step(1);
     return settle();
   };
   await settle();
@@ -68,18 +67,12 @@ steps:
   - end: done
 `;
 
-test.each([
-  ['step', true],
-  ['step', false],
-  ['slow', true],
-  ['slow', false],
-] as const)(
-  'one press passes a step that deletes (pace %s, reduced motion %s)',
-  async (pace, reducedMotion) => {
+test.each([true, false])(
+  'one press passes a step that deletes (reduced motion %s)',
+  async (reducedMotion) => {
     const { session, lesson, next } = await start(DELETIONS);
     session.set({ reducedMotion });
     togglePresenting(session);
-    setPace(session, pace);
     session.playhead.pause();
     expect(lesson.steps).toHaveLength(8);
     for (const { text } of lesson.steps.slice(1)) expect(await next()).toBe(text);

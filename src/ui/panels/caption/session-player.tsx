@@ -4,6 +4,7 @@ import { endsCourse, FIRST_PAGE } from '../../../lessons/course.ts';
 import { useText } from '../../kit/i18n.ts';
 import { motionSecondsOf, type StoryStep } from '../../narration/story-step.ts';
 import { isArchitectureAlone } from '../../session/canvas.ts';
+import { offersGestures } from '../../session/gesture.ts';
 import { useSession, useSessionState, useStoryStep } from '../../session/hooks.ts';
 import { lessonOf } from '../../session/place.ts';
 import type { Session } from '../../session/session.ts';
@@ -14,6 +15,9 @@ import { Transport } from '../transport/transport.tsx';
 import { ChapterStrip, SceneStrip } from './chapter-strip.tsx';
 
 // What is tried at an end is worked out from the whole cluster: the first picture needs none of it.
+const SuggestionButton = lazy(async () => ({
+  default: (await import('../suggestions/suggestion-row.tsx')).SuggestionButton,
+}));
 const SuggestionRow = lazy(async () => ({
   default: (await import('../suggestions/suggestion-row.tsx')).SuggestionRow,
 }));
@@ -54,6 +58,8 @@ export function SessionPlayer(props: SessionPlayerProps) {
   const hasActed = useSessionState((state) => state.hasActed);
   const isFirst = !hasActed || storyStep === undefined;
   const text = useBarText(storyStep, opening);
+  const isOutcome =
+    useSessionState(offersGestures) && storyStep?.kind === 'replay' && storyStep.ending !== undefined;
   const isScene = storyStep?.kind === 'motion' || opening !== undefined;
   return (
     <Player
@@ -63,7 +69,16 @@ export function SessionPlayer(props: SessionPlayerProps) {
       event={isFirst || look === 'story' ? 0 : storyStep.event}
       isScene={isScene}
       hasCallout={props.hasCallout === true}
-      buttons={<Buttons {...props} step={storyStep} />}
+      buttons={
+        <>
+          {isOutcome && (
+            <Suspense fallback={null}>
+              <SuggestionButton step={storyStep} />
+            </Suspense>
+          )}
+          <Buttons {...props} step={storyStep} />
+        </>
+      }
     >
       <Rows {...props} step={storyStep} />
     </Player>

@@ -1,5 +1,6 @@
 /** Runs the actions of a suggestion, including those that wait for a Pod to be Running. */
 import { translatorFor } from '../../kit/i18n.ts';
+import { startsChapters } from '../../session/gesture.ts';
 import { openTerminal } from '../../session/open-terminal.ts';
 import type { Session } from '../../session/session.ts';
 import { rerunWithPreStop } from '../../widgets/lost-requests/rerun-with-pre-stop.ts';
@@ -22,6 +23,7 @@ export async function runSuggestion(
   // A command that only looks is run for its output. The others tell their story on the map.
   if (isRead) openTerminal(session, { focus: false });
   for (const action of acts) await session.act(action);
+  if (!isRead && startsChapters(session.state)) void session.player.playLatest();
   if (then === undefined) return;
   const mine = JSON.stringify(acts.at(-1));
   const isLast = () => {

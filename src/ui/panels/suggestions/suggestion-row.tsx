@@ -30,6 +30,12 @@ function SuggestionMenu({ tries }: { readonly tries: readonly Suggestion[] }) {
   );
 }
 
+/** For the Playground, whose player has room for one button. */
+export function SuggestionButton({ step }: { readonly step: StoryStep }) {
+  const tries = useSuggestions(step);
+  return tries.length === 0 ? null : <SuggestionMenu tries={tries} />;
+}
+
 /** Three things to try: side by side, or behind one button where the row is short. */
 export function SuggestionRow({ step }: { readonly step: StoryStep }) {
   const t = useText();

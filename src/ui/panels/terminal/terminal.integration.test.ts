@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { translatorFor } from '../../kit/i18n.ts';
 import { Frames, openSession, turn } from '../../learn/player/testing/run-lesson.ts';
-import { setPace } from '../../session/pace.ts';
 import { skipToResult } from '../../session/skip.ts';
 import { commandsIn, runningPrompt } from '../../trace/terminal-commands.ts';
 import { commandStatusOf } from './command-status.ts';
@@ -12,8 +11,9 @@ async function open(pace: 'live' | 'slow') {
   const frames = new Frames();
   const session = await openSession(1, 'standard', frames);
   const { trace, playhead } = session;
-  session.set({ reducedMotion: false, depth: 2 });
-  setPace(session, pace);
+  session.set({ reducedMotion: false });
+  playhead.setLive(pace === 'live');
+  playhead.play();
   const input = terminalInputOf(session, 't1');
   const running = () => runningPrompt(trace, 't1', playhead.us);
   const status = () => {

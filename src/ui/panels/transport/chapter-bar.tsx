@@ -15,7 +15,7 @@ import { chapterNameOf } from './chapter-name.ts';
 import { waitText } from './wait-text.ts';
 
 /** On each side of the current chapter. */
-const NEIGHBOURS_MAX = 2;
+const NEIGHBOURS_MAX = 1;
 /** More would be too thin to hit. */
 const MARKS_MAX = 24;
 

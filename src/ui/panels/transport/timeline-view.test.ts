@@ -19,7 +19,7 @@ const t = translatorFor('en');
 function sampleView(us: number) {
   const trace = new TraceWindow();
   trace.apply(sampleUpdates()[1]);
-  const pace = new PaceMap({ hopInSeconds: 1, counts: (event) => !event.background });
+  const pace = new PaceMap({ counts: (event) => !event.background });
   pace.extend(trace.events, trace.frontierUs);
   return timelineView(trace, pace, us, us);
 }

@@ -12,8 +12,8 @@ export type NextMove =
   /** `live` goes back to Live, and `skip` from there to the next change. `end`: this story is all there is. */
   | { readonly kind: 'live' | 'skip' | 'end' };
 
-/** A shorter wait is not worth a mention. */
-const WAIT_MIN_IN_US = 2_000_000;
+/** A shorter wait is not worth a mention. An Outcome always comes after 2.1 s of quiet. */
+const WAIT_MIN_IN_US = 2_500_000;
 
 /** The time that passes before a step, or 0 if it is short. `fromUs` is where the first step comes from. */
 export function waitBefore(steps: readonly StoryStep[], index: number, fromUs?: number): number {

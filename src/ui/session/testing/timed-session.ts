@@ -5,7 +5,10 @@ import type { LogEvent } from '../../../protocol/trace.ts';
 import type { Update } from '../../../protocol/update.ts';
 import type { FrameSource } from '../../playback/frames.ts';
 import { type Journal, memoryJournal } from '../../storage/journal.ts';
+import { provideStoryReader } from '../player/load-chapter.ts';
 import { Session } from '../session.ts';
+
+provideStoryReader(async () => (await import('../../replay/story-reader.ts')).loadStoryReader());
 
 const FRAME_IN_MS = 20;
 
@@ -81,6 +84,17 @@ export class TimedSession {
     const prompt = this.logs(terminal).findLast(({ stream }) => stream === 'prompt');
     if (prompt?.text !== line) throw new Error(`"${line}" did not start`);
     return prompt;
+  }
+
+  /** Presses Next or Back, without letting time pass. */
+  async press(direction: 1 | -1): Promise<void> {
+    this.session.player.step(direction);
+    await this.whenLoaded();
+  }
+
+  async whenLoaded(): Promise<void> {
+    do await settle();
+    while (this.session.player.nextMove().kind === 'wait');
   }
 
   /** What the terminal has printed up to the playhead. */

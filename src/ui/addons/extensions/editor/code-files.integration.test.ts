@@ -9,7 +9,7 @@ const version = (n: number) => `export const score = () => ${n};\n`;
 
 /** `mine.js` is loaded as version 1, and then changed to version 2 in the terminal. */
 async function editedInTerminal() {
-  const page = await TimedSession.open('live');
+  const page = await TimedSession.open();
   const { session } = page;
   const file = () => readCodeFile(session, 'mine');
   const wait = () => page.wait(2, 500);

@@ -7,7 +7,7 @@ import type { Trial } from '../extension-view.ts';
 import { trialsFor, VIEWS } from './views.ts';
 
 async function load(kind: ExtensionKind, source = VIEWS[kind].starter) {
-  const page = await TimedSession.open('live');
+  const page = await TimedSession.open();
   const { session } = page;
   const run = async ({ line, files }: Pick<Trial, 'line' | 'files'>, seconds = 3) => {
     const from = page.logs().length;

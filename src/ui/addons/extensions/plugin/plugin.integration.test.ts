@@ -15,7 +15,7 @@ import { shownDecisionAt } from './shown-decision.ts';
 const t = translatorFor('en');
 
 async function withPlugin(source: string) {
-  const page = await TimedSession.open('live');
+  const page = await TimedSession.open();
   const { session } = page;
   const run = async (line: string, files?: Readonly<Record<string, string>>) => {
     await session.kubectl(line, 't1', files);

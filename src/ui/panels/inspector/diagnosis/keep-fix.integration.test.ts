@@ -36,7 +36,7 @@ async function wait(session: Session, seconds: number): Promise<void> {
 
 async function appliedBy(line: string, files?: Record<string, string>): Promise<Session> {
   await loadDiagnosis();
-  const { session } = await TimedSession.open('live');
+  const { session } = await TimedSession.open();
   await runToEnd(session, {
     kind: 'kubectl',
     session: 't1',

@@ -23,7 +23,7 @@ async function run(page: TimedSession, line: string, seconds: number) {
 /** A running app whose Service has a typo in its selector. */
 async function brokenApp(targetPort = 80): Promise<TimedSession> {
   await loadDiagnosis();
-  const page = await TimedSession.open('live');
+  const page = await TimedSession.open();
   await run(page, 'kubectl create deployment web --image=nginx:1.27', 10);
   await run(
     page,

@@ -1,17 +1,11 @@
 import { expect, test } from 'vitest';
-import { endReplay } from '../../session/end-replay.ts';
-import { gestureHosts } from '../../session/gesture-host.ts';
-import { runGesture } from '../../session/gesture.ts';
-import { TimedSession } from '../../session/testing/timed-session.ts';
-import { runningPrompt } from '../../trace/terminal-commands.ts';
-import { startReplay } from './start-replay.ts';
+import { runGesture } from './gesture.ts';
+import { TimedSession } from './testing/timed-session.ts';
+import { runningPrompt } from '../trace/terminal-commands.ts';
 
-test('gestures replay at once, end at their result, and leave a busy terminal alone', async () => {
-  const page = await TimedSession.open('live');
+test('gestures start their chapters, and leave a busy terminal alone', async () => {
+  const page = await TimedSession.open();
   const { session } = page;
-  gestureHosts.set(session, {
-    loadReplay: () => Promise.resolve(startReplay),
-  });
   session.set({ isMainSession: true, place: { kind: 'playground' } });
   const runPod = (name: string) =>
     runGesture(session, {
@@ -24,12 +18,13 @@ test('gestures replay at once, end at their result, and leave a busy terminal al
   expect(session.state.replay?.prompt).toMatchObject({ source: 't2' });
   expect(page.podPhases()).toEqual([]);
   await runPod('api');
-  expect(page.podPhases()).toEqual(['Running']);
-  endReplay(session);
+  expect(session.state.replay?.prompt).toMatchObject({ text: expect.stringContaining('api') });
+  expect(session.state.player.waiting).toMatchObject([{ prompt: { text: expect.stringContaining('web') } }]);
+  session.player.leave();
   expect(page.podPhases()).toEqual(['Running', 'Running']);
 
   await runGesture(session, { action: { kind: 'add-machine', machine: 'node-4' }, trigger: 'click' });
-  expect(session.state).toMatchObject({ replay: null, pace: 'live', playing: true, banners: [] });
+  expect(session.state).toMatchObject({ replay: { prompt: { code: 'root.machine-added' } }, banners: [] });
 
   session.set({ slowMotion: false });
   await Promise.all([runPod('db'), runPod('cache')]);

@@ -1,20 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { rootOf, storyStepAt } from '../narration/story-step.ts';
 import { memoryJournal } from '../storage/journal.ts';
-import { setPace } from './pace.ts';
 import { TimedSession } from './testing/timed-session.ts';
 
 const SECOND = 1_000_000;
 
 describe('Live', () => {
   test('an idle cluster runs in real time, on two frames a second', async () => {
-    const page = await TimedSession.open('live');
+    const page = await TimedSession.open();
     // The scene may show the last events of the boot for four seconds.
     await page.wait(6);
     const { playhead, state } = page.session;
     const [fromUs, frames] = [playhead.us, page.frames.count];
     await page.wait(4);
-    expect(state).toMatchObject({ pace: 'live', playing: true, paceMode: 'ratio', speed: 1 });
+    expect(state).toMatchObject({ isLive: true, playing: true, speed: 1 });
     expect(playhead.us - fromUs).toBe(4 * SECOND);
     expect(page.frames.count - frames).toBe(8);
   });
@@ -22,7 +20,7 @@ describe('Live', () => {
   test.each(['kubectl get nodes', 'kubectl create deployment web --image=nginx:1.27'])(
     '%s exits after as much playback as it took in the cluster',
     async (line) => {
-      const page = await TimedSession.open('live');
+      const page = await TimedSession.open();
       await page.wait(2);
       await page.type(line);
       await page.wait(0.2);
@@ -31,7 +29,7 @@ describe('Live', () => {
   );
 
   test('the time that it takes to apply a command counts toward its duration', async () => {
-    const page = await TimedSession.open('live');
+    const page = await TimedSession.open();
     // A browser's frames leave the playhead between two microseconds.
     await page.wait(1, 100);
     page.session.playhead.advance(0.000_000_5);
@@ -42,7 +40,7 @@ describe('Live', () => {
   });
 
   test('commands that are typed while time runs all stay on one branch', async () => {
-    const page = await TimedSession.open('live');
+    const page = await TimedSession.open();
     await page.wait(1, 100);
     const sent = [];
     for (const name of ['a', 'b', 'c']) {
@@ -57,7 +55,7 @@ describe('Live', () => {
   });
 
   test('a command in the past runs at now while playing, and branches while paused', async () => {
-    const page = await TimedSession.open('live');
+    const page = await TimedSession.open();
     const { playhead } = page.session;
     await page.wait(3, 100);
     const nowUs = playhead.us;
@@ -71,21 +69,21 @@ describe('Live', () => {
   });
 
   test('choosing Live in the past goes to now', async () => {
-    const page = await TimedSession.open('live');
+    const page = await TimedSession.open();
     const { session } = page;
     await page.wait(2, 100);
     const nowUs = session.playhead.us;
-    setPace(session, 'step');
+    session.playhead.pause();
     session.playhead.seek(nowUs - SECOND);
-    setPace(session, 'live');
-    expect(session.state).toMatchObject({ pace: 'live', playing: true, playheadUs: nowUs });
+    session.player.leave();
+    expect(session.state).toMatchObject({ isLive: true, playing: true, playheadUs: nowUs });
   });
 
   test.each([
     [20, 20],
     [7_200, 60],
   ])('after %i s in a hidden tab, the cluster catches up by %i s', async (hiddenInSeconds, expected) => {
-    const page = await TimedSession.open('live');
+    const page = await TimedSession.open();
     await page.wait(1, 100);
     const fromUs = page.session.playhead.us;
     page.frames.next(hiddenInSeconds * 1000);
@@ -94,7 +92,7 @@ describe('Live', () => {
   });
 
   test('a reset starts a fresh cluster that keeps running', async () => {
-    const page = await TimedSession.open('live');
+    const page = await TimedSession.open();
     const bootedUs = page.session.playhead.us;
     await page.type('kubectl run web --image=nginx:1.27');
     await page.wait(5, 500);
@@ -106,11 +104,11 @@ describe('Live', () => {
 
   test('a reload resumes Live, also with reduced motion', async () => {
     const journal = memoryJournal();
-    const first = await TimedSession.open('slow', journal);
+    const first = await TimedSession.open(journal);
     await first.type('kubectl get nodes');
     await first.session.saveNow();
-    const { session } = await TimedSession.open('live', journal);
-    expect(session.state).toMatchObject({ pace: 'live', playing: true, hasActed: true });
+    const { session } = await TimedSession.open(journal);
+    expect(session.state).toMatchObject({ isLive: true, playing: true, hasActed: true });
     session.set({ reducedMotion: true });
     session.playhead.pause();
     await session.kubectl('kubectl get pods');
@@ -118,30 +116,12 @@ describe('Live', () => {
   });
 });
 
-test('the finer settings decide the pace that is shown', async () => {
-  const { session } = await TimedSession.open('live');
-  session.playhead.setPace({ speed: 0.1 });
-  expect(session.state.pace).toBe('slow');
-  session.playhead.setPace({ speed: 10 });
-  expect(session.state.pace).toBe('live');
-  setPace(session, 'slow');
-  expect(session.state).toMatchObject({ pace: 'slow', paceMode: 'human', speed: 1, playing: true });
-});
-
-test('in Step, an action shows its first step, and each press shows the next', async () => {
-  const page = await TimedSession.open('step');
+test('Live and stories each keep their own speed', async () => {
+  const page = await TimedSession.open();
   const { session } = page;
-  const shown = () => storyStepAt(session.storySteps, session.playhead.us);
-  for (const line of ['kubectl get nodes', 'kubectl run web --image=nginx:1.27']) {
-    const prompt = await page.type(line);
-    await page.wait(0.2);
-    const steps = session.storySteps.filter((step) => rootOf(step) === prompt.cause);
-    for (const [i, step] of steps.slice(0, 8).entries()) {
-      if (i > 0) session.playhead.toggle();
-      await page.wait(0.1);
-      expect(shown()).toEqual(step);
-    }
-    expect(steps.length).toBeGreaterThan(2);
-    expect(session.state).toMatchObject({ pace: 'step', playing: false });
-  }
+  session.playhead.setSpeed(10);
+  await session.player.play([await page.type('kubectl get nodes')]);
+  expect(session.state).toMatchObject({ isLive: false, speed: 1 });
+  session.player.leave();
+  expect(session.state).toMatchObject({ isLive: true, speed: 10 });
 });
