@@ -31,8 +31,8 @@ import { translatorFor } from '../../src/ui/kit/i18n.ts';
 import { baseLabel, clusterSizes } from '../../src/ui/panels/presets/choices.ts';
 import { FORMS } from '../../src/ui/forms/catalog.ts';
 import { registerAddons } from '../../src/ui/widgets/addon-registry.ts';
+import { onePlaceDiagram, placesDiagram, playerDiagram, presentDiagram } from './chart-diagrams.ts';
 import { markdownFiles, readMarkdown } from './docs-markdown.ts';
-import { onePlaceDiagram, placesDiagram, presentDiagram } from './places-diagram.ts';
 
 registerAddons(ADDONS);
 await loadCatalog('en');
@@ -231,6 +231,7 @@ const SECTIONS: Readonly<Record<string, (page: string) => string>> = {
   places: placesDiagram,
   'one-place': onePlaceDiagram,
   present: presentDiagram,
+  player: playerDiagram,
   'left-out': leftOutIndex,
 };
 

@@ -1,6 +1,7 @@
-/** Draws the chart of the page's places in Mermaid, from its definition. */
+/** Draws the charts of the page's places and of its player in Mermaid, from their definitions. */
 import type { AnyStateNode } from 'xstate';
 import { placesChart } from '../../src/ui/session/places/places.chart.ts';
+import { playerChart } from '../../src/ui/session/player/player.chart.ts';
 
 const INDENT = '  ';
 
@@ -13,6 +14,10 @@ function eventName(type: string): string {
   return type.startsWith('xstate.error') ? 'error' : type;
 }
 
+/** A guard with parameters is an object, which names it as its `type`. */
+const guardName = (guard: object | string): string =>
+  typeof guard === 'string' ? guard : String(Reflect.get(guard, 'type'));
+
 interface Edge {
   readonly target: AnyStateNode;
   readonly label: string;
@@ -23,7 +28,7 @@ function edgesOf(node: AnyStateNode): readonly Edge[] {
     ({ eventType, guard, target = [] }) =>
       target.map((one) => ({
         target: one,
-        label: `${eventName(eventType)}${guard ? ` [${String(guard)}]` : ''}`.trim(),
+        label: `${eventName(eventType)}${guard ? ` [${guardName(guard)}]` : ''}`.trim(),
       })),
   );
 }
@@ -71,6 +76,23 @@ function overview(region: AnyStateNode): readonly string[] {
   ];
 }
 
+/** The states directly inside `root`. All transitions from one of them to another share an arrow. */
+function outline(root: AnyStateNode): readonly string[] {
+  const states = childrenOf(root);
+  const arrowsFrom = (from: string, edges: readonly Edge[]) =>
+    states.flatMap(({ key }) => {
+      const labels = new Set(edges.filter(({ target }) => target.path[0] === key).map(({ label }) => label));
+      const text = [...labels].filter((label) => label !== '').join(', ');
+      return key === from || labels.size === 0 ? [] : `${from} --> ${key}${text && `: ${text}`}`;
+    });
+  return [
+    'state "any state" as any',
+    ...root.initial.target.map(({ key }) => `[*] --> ${key}`),
+    ...arrowsFrom('any', edgesOf(root)),
+    ...states.flatMap((state) => arrowsFrom(state.key, [state, ...descendantsOf(state)].flatMap(edgesOf))),
+  ];
+}
+
 const diagram = (lines: readonly string[]): string =>
   ['```mermaid', 'stateDiagram-v2', ...lines.map((line) => INDENT + line), '```'].join('\n');
 
@@ -82,3 +104,5 @@ export const onePlaceDiagram = (): string =>
   diagram(['direction LR', ...linesInside(stateNode('place.playground'))]);
 
 export const presentDiagram = (): string => diagram(['direction LR', ...linesInside(stateNode('display'))]);
+
+export const playerDiagram = (): string => diagram(outline(playerChart.root));
