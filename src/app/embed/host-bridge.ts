@@ -73,15 +73,13 @@ export function connectHostPage(
   };
 }
 
-/** The host counts steps, which Live does not have. Resolves to true if a chapter had to be opened. */
-async function openChapter(session: Session): Promise<boolean> {
+/** The host counts steps, which Live does not have. */
+async function openChapter(session: Session): Promise<void> {
   const { playhead, player, state, wholeTrace } = session;
-  if (!playhead.isLive) return false;
   const prompt =
     latestPromptAt(wholeTrace, playhead.us) ?? latestPromptAt(wholeTrace, Number.POSITIVE_INFINITY);
   if (prompt !== undefined) await player.play([prompt], { staysOpen: true, atUs: 0 });
   else if (!state.hasActed) await playFirstPod(session, 0);
-  return true;
 }
 
 async function seek(session: Session, wantedUs: number): Promise<void> {
@@ -101,7 +99,8 @@ async function grant(session: Session, request: EmbedRequest): Promise<void> {
   const { playhead, player } = session;
   if (request.orrery === 'pause') return playhead.pause();
   if (request.orrery === 'seek') return seek(session, Math.round(request.seconds * 1_000_000));
-  const isNew = await openChapter(session);
+  const isNew = playhead.isLive;
+  if (isNew) await openChapter(session);
   if (request.orrery === 'step') return goToStep(session, request.number);
   if (request.orrery === 'play') return playhead.play();
   if (isNew) return goToStep(session, 1);

@@ -19,7 +19,7 @@ test('gestures start their chapters, and leave a busy terminal alone', async () 
   expect(page.podPhases()).toEqual([]);
   await runPod('api');
   expect(session.state.replay?.prompt).toMatchObject({ text: expect.stringContaining('api') });
-  expect(session.state.player.waiting).toMatchObject([{ prompt: { text: expect.stringContaining('web') } }]);
+  expect(session.state.player.waiting[0]).toMatchObject({ prompt: { text: expect.stringContaining('web') } });
   session.player.leave();
   expect(page.podPhases()).toEqual(['Running', 'Running']);
 

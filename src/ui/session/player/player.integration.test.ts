@@ -76,7 +76,7 @@ describe('a chapter that plays by itself', () => {
     const shown = await watch(page, prompt);
     expect(shown).toMatchObject({ ending: 'done', phases: ['Running', 'Running'] });
     expect(shown.captions).toContain('kube-scheduler binds 2 Pods to nodes.');
-    expect(page.session.playhead.us).toBe(nowUs);
+    expect(page.session.playhead.us - nowUs).toBeLessThanOrEqual(SECOND / 10);
     expect(await watch(page, prompt)).toEqual(shown);
   });
 

@@ -260,7 +260,9 @@ export class Player {
     if (story === undefined || state.player.status !== 'playing' || !playhead.isReplaying) return;
     const { us } = playhead;
     const [first, last] = [story.steps[0], story.steps.at(-1)];
-    if (state.replay?.returnUs === undefined) playhead.playedToUs = Math.max(playhead.playedToUs, us);
+    // The frame that passes the end may go far beyond it.
+    const shownUs = Math.min(us, last?.standUs ?? us);
+    if (state.replay?.returnUs === undefined) playhead.playedToUs = Math.max(playhead.playedToUs, shownUs);
     const isPastEnd = us >= (last?.standUs ?? 0) + 1;
     const isBeforeStart = us < Math.min(story.action.atUs, Math.floor(first?.atUs ?? 0));
     if (!isPastEnd && !isBeforeStart) return;
