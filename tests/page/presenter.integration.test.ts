@@ -58,6 +58,41 @@ test('a teacher runs a command, replays it, and acts on a Pod and a node without
   await expect(button(page, 'Tools')).toBeVisible();
 });
 
+test('Tools leads to the map, the Playground and Share without leaving Present', async () => {
+  const page = await openPage('/?mode=playground', PROJECTOR);
+  const chooseTool = async (name: string) => {
+    await button(page, 'Tools').click();
+    await page.getByRole('toolbar', { name: 'Tools' }).getByRole('button', { name }).click();
+  };
+  await button(page, /^Present/).click();
+  await typeInPrompt(page, 'kubectl create configmap mine');
+  await expect(promptOf(page)).toContainText('configmap/mine created');
+  await chooseTool('Architecture');
+  await expect(page.getByRole('application', { name: 'Cluster architecture' })).toBeVisible();
+  await chooseTool('Playground');
+  await expectPlace(page, 'playground');
+  await expect(promptOf(page)).toContainText('configmap/mine created');
+  await chooseTool('Share this moment');
+  await expect(field(page, 'Link to this moment')).toHaveValue(/#v1\./);
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  expect(page.session.state.presenting).not.toBeNull();
+});
+
+test('a run without a QR code or a short code is offered as a link', async () => {
+  const page = await openPage('/?mode=playground', PROJECTOR);
+  await runInTerminal(
+    page,
+    'kubectl create configmap colours --from-literal=sky=blue --from-literal=grass=green',
+  );
+  await button(page, /^Present/).click();
+  await button(page, 'Tools').click();
+  await button(page, 'Show QR code').click();
+  await expect(page.getByRole('dialog')).toContainText('too long for a short code. Send the link instead.');
+  await button(page, 'Get the link').click();
+  await expect(field(page, 'Link to this moment')).toHaveValue(/#v1\./);
+});
+
 test('a teacher tries something in the middle of a lesson, and returns to the same step', async () => {
   const page = await openPage('/#how-the-scheduler-chooses@5', PROJECTOR);
   const place = () => {

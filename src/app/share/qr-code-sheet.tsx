@@ -42,6 +42,7 @@ function Large({ shared: { address: whole, typed, step } }: { readonly shared: S
   const isLocal = isLocalhost();
   const isScanned = address !== '' && address.length <= SCANNED_MAX && !isLocal;
   const own = step > 0 ? t('state.type.step', { step }) : t('state.type.own');
+  if (!isScanned && !isTyped) return <WithoutCode hasLink={whole !== ''} />;
   return (
     <>
       {isScanned && (
@@ -50,14 +51,28 @@ function Large({ shared: { address: whole, typed, step } }: { readonly shared: S
         </div>
       )}
       {isLocal ? (
-        <p className={css.local}>
-          {t(isTyped ? 'state.large.local' : 'state.large.local.long', { host: location.hostname })}
-        </p>
+        <p className={css.reason}>{t('state.large.local', { host: location.hostname })}</p>
       ) : (
-        <p className={css.host}>{isScanned ? location.host + location.pathname : t('state.large.none')}</p>
+        <p className={css.host}>{location.host + location.pathname}</p>
       )}
       {isTyped && <output className={css.letters}>{isLocal ? `#${typed}` : typed}</output>}
       {isTyped && <p>{isScanned ? t('state.large.how') : own}</p>}
+    </>
+  );
+}
+
+/** Neither kind of code fits, so it leads to the link, or to the file if a link is too long as well. */
+function WithoutCode({ hasLink }: { readonly hasLink: boolean }) {
+  const t = useText();
+  const session = useSession();
+  const reason = isLocalhost() ? 'state.large.local.long' : 'state.large.none';
+  const instead = t(hasLink ? 'state.large.link' : 'state.large.file');
+  return (
+    <>
+      <p className={css.reason}>{t(reason, { host: location.hostname, instead })}</p>
+      <Button look="primary" size="large" onClick={() => session.set({ overlay: 'share' })}>
+        {t(hasLink ? 'state.large.getLink' : 'story.share')}
+      </Button>
     </>
   );
 }

@@ -8,10 +8,13 @@ import {
   Maximize,
   AppWindow,
   MonitorOff,
+  Network,
   Pen,
   Play,
   QrCode,
   Repeat,
+  Server,
+  Share2,
   SkipBack,
   Terminal,
   X,
@@ -23,6 +26,7 @@ import type { TextCode } from '../../kit/i18n.ts';
 import { findOverlay, isArchitectureAlone } from '../../session/canvas.ts';
 import { closeOnCanvas } from '../../session/change-canvas.ts';
 import { isPlaceReady } from '../../session/place.ts';
+import { openSection } from '../../session/places/sections.ts';
 import { activeRun, goToItem, isCovered, isPlaylistLoading } from '../playlist/run.ts';
 import { hasStep } from '../playlist/show-item.ts';
 import { restartPresentation } from './restart.ts';
@@ -207,6 +211,27 @@ export const presenterCommands = {
 
 /** In the order of the tools; stepping and playing have buttons of their own. */
 export const presenterTools: readonly PresenterCommand[] = [
+  {
+    id: 'architecture',
+    name: 'shell.view.architecture',
+    icon: Network,
+    keys: [],
+    run: ({ session }) => openSection(session, 'architecture'),
+  },
+  {
+    id: 'playground',
+    name: 'shell.mode.playground',
+    icon: Server,
+    keys: [],
+    run: ({ session }) => openSection(session, 'playground'),
+  },
+  {
+    id: 'share',
+    name: 'story.share',
+    icon: Share2,
+    keys: [],
+    run: ({ session }) => session.set({ overlay: 'share' }),
+  },
   // Its key is handled by the page's command of the same ID.
   {
     id: 'terminal',
