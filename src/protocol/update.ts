@@ -49,6 +49,8 @@ export interface BranchInfo {
   readonly journal: readonly JournalEntry[];
   readonly canUndo: boolean;
   readonly canRedo: boolean;
+  /** Set by the page on a branch that its branch menu leaves out, such as a lesson's run. */
+  readonly isUnlisted?: true;
 }
 
 /** One line of a body that differs: `+` new, `-` gone, space = as it was; `by` names the stage that wrote it. */

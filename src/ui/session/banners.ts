@@ -4,7 +4,7 @@ import { RELEASE } from '../../protocol/release.ts';
 import type { TranslatableText } from '../kit/i18n.ts';
 import type { StorageNotice } from '../storage/journal.ts';
 import type { UpdateOf } from './engine-port.ts';
-import type { Banner, SessionStore } from './state.ts';
+import type { Banner, SessionState, SessionStore } from './state.ts';
 
 const AUTO_DISMISS_BANNERS = new Set(['branch', 'search', 'pause', 'world', 'uploaded', 'discarded']);
 const AUTO_DISMISS_IN_MS = 8_000;
@@ -90,6 +90,17 @@ export const nothingFoundBanner = (span: number): Banner => ({
   text: { code: 'shell.banner.nothingAhead', params: { span } },
   action: { kind: 'break' },
 });
+
+type Branches = Pick<SessionState, 'branch' | 'branches'>;
+
+const isListed = ({ branches }: Branches, branch: string): boolean =>
+  branches.some(({ id, isUnlisted }) => id === branch && !isUnlisted);
+
+/** Whether the branch changed to another one of the same menu. After a deletion, only the earlier menu has both. */
+export const isSwitchInMenu = (before: Branches, after: SessionState): boolean =>
+  before.branch !== after.branch &&
+  after.place.kind !== 'lesson' &&
+  (isListed(after, before.branch) || isListed(before, after.branch));
 
 /** `left` is the previous branch, or undefined if it was deleted. */
 export const branchSwitchedBanner = (name: string, left: string | undefined): Banner => ({

@@ -7,8 +7,9 @@ import {
   afterUndoRedo,
   type CardMoves,
 } from '../storage/card-arrangement.ts';
+import { listedBranchesOf } from '../storage/listed-branches.ts';
 import { withUserBookmark } from '../storage/user-bookmark-list.ts';
-import { branchSwitchedBanner, dismissBanner, showBanner } from './banners.ts';
+import { branchSwitchedBanner, dismissBanner, isSwitchInMenu, showBanner } from './banners.ts';
 import { endReplay } from './end-replay.ts';
 import type { UpdateOf } from './engine-port.ts';
 import { isClusterOnScreen } from './place.ts';
@@ -160,12 +161,17 @@ export class BranchHistory {
     if (commandId === this.#unansweredId)
       this.#awaitsTrace = previous !== current || actionsBefore !== info?.journal.length;
     this.onResponse(commandId);
-    store.setState({ branches, branch: current });
+    const listed = branches.length > 1 ? listedBranchesOf(saver.current, current) : [current];
+    store.setState({
+      branches: branches.map((one) => (listed.includes(one.id) ? one : { ...one, isUnlisted: true })),
+      branch: current,
+    });
     if (info === undefined) return;
     store.setState({ hasActed: info.journal.length > 0 });
     const { engine } = store.getState();
     const canCompare = exists(previous) && permits(store.getState(), 'compare');
-    if (engine !== 'starting' && engine !== 'restarting' && previous !== current)
+    const hasSwitched = isSwitchInMenu({ branch: previous, branches: before }, store.getState());
+    if (engine !== 'starting' && engine !== 'restarting' && hasSwitched)
       showBanner(store, branchSwitchedBanner(info.name, canCompare ? previous : undefined));
     saver.saveSoon(false);
     const { compare } = store.getState();

@@ -7,6 +7,8 @@ export interface BranchSummary {
   readonly name?: string | undefined;
   /** Undefined for a fresh cluster. It stays set after the parent has been deleted. */
   readonly parent?: BranchSummary;
+  /** For a fresh cluster, the branch that was current before it. */
+  readonly left?: BranchSummary;
   readonly isNamedFork?: boolean;
   /** A lesson or a playlist began it under its own title, which the user has not changed. */
   readonly isPrepared?: boolean;

@@ -36,7 +36,7 @@ export interface SavedCluster {
   readonly sessionUsedAtMs: number | undefined;
 }
 
-function isSample({ actions: [first] }: BranchSummary, preset: string): boolean {
+export function isSample({ actions: [first] }: BranchSummary, preset: string): boolean {
   return first?.action.kind === 'kubectl' && first.action.files?.[SAMPLE_FILES[preset] ?? ''] !== undefined;
 }
 

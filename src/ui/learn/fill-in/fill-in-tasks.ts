@@ -19,7 +19,6 @@ import { freeTerminalFor } from '../../lesson-state/free-terminal.ts';
 import { type LessonNarration, openTaskOf } from '../../lesson-state/lesson-narration.ts';
 import { directionOf } from '../../lesson-state/step-subjects.ts';
 import type { LessonStoryStep } from '../../narration/story-step.ts';
-import { dismissBanner } from '../../session/banners.ts';
 import type { Session } from '../../session/session.ts';
 import { type Command, dryRun, runChecks } from './ask-engine.ts';
 
@@ -110,7 +109,6 @@ export class FillInTasks {
     const own = { ...command, line };
     const action = freeTerminalFor(session, { lesson: this.#lesson, reading: this.#reading }, own) ?? own;
     await session.actAsIs(toEngineAction(action, []));
-    dismissBanner(session.store, 'branch');
   }
 
   /** Prepares for the lesson's own answer, which runs a microsecond after the playhead. */

@@ -4,7 +4,6 @@ import { toEngineAction } from '../../../lessons/format/lesson-action.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 import type { Lesson, LessonAction } from '../../../lessons/format/lesson.ts';
 import { browserFrames, type FrameSource } from '../../playback/frames.ts';
-import { dismissBanner } from '../../session/banners.ts';
 import type { Session } from '../../session/session.ts';
 import { FillInTasks } from '../fill-in/fill-in-tasks.ts';
 import { answerCommands, type CommandAnswers } from './answer-commands.ts';
@@ -120,8 +119,6 @@ export class LessonPlayer {
     const atUs = startTimeOf(session.wholeTrace, action, playhead.us);
     if (atUs > playhead.us) playhead.seek(atUs);
     void session.actAsIs(toEngineAction(action, session.wholeTrace.faultsAt(playhead.us))).then(() => {
-      // That an answer replaces the previous one on a new branch is no concern of the learner's.
-      if (moment && hasBlanks(moment.step)) dismissBanner(session.store, 'branch');
       if (!wasPlaying) playhead.step(1, 'storyStep');
     });
   }

@@ -22,6 +22,7 @@ import {
 import css from './presets.module.css';
 import { RunningCluster } from './running-cluster.tsx';
 import { openSnapshot } from '../../session/snapshot-request.ts';
+import { AllBranches } from './all-branches.tsx';
 import { SavedClusterList } from './saved-cluster-list.tsx';
 
 /** Lists the user's clusters, changes the running one, or opens one with a different size and add-ons. */
@@ -37,6 +38,7 @@ export function Presets() {
       onOpenChange={(now) => session.set({ overlay: now ? 'presets' : null })}
     >
       <SavedClusterList />
+      <AllBranches />
       <Button
         icon={Camera}
         className={css.snapshot}

@@ -1,5 +1,6 @@
 import { Columns2, GitBranch, PencilLine, Trash2 } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
+import type { BranchInfo } from '../../../protocol/update.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Menu, type MenuEntry } from '../../kit/menu.tsx';
@@ -9,11 +10,28 @@ import { useSession, useSessionState } from '../../session/hooks.ts';
 import { permits } from '../../session/permissions.ts';
 import css from './transport.module.css';
 
-/** The futures that exist: switch, rename, delete. */
+const useListedBranches = (): readonly BranchInfo[] =>
+  useSessionState((state) => state.branches).filter(({ isUnlisted }) => !isUnlisted);
+
+/** Whether the menu has another branch to offer. */
+export const useHasBranches = (): boolean => useListedBranches().length > 1;
+
+/** Returns a function that says where a branch began. */
+export function useBranchOrigin(): (branch: BranchInfo) => string {
+  const t = useText();
+  const branches = useSessionState((state) => state.branches);
+  return ({ parent, forkAtUs }) => {
+    if (parent === '') return t('transport.branch.first');
+    const name = branches.find(({ id }) => id === parent)?.name ?? parent;
+    return t('transport.branch.from', { parent: name, clock: formatClock(forkAtUs) });
+  };
+}
+
+/** The branches that the user asked for: switch, rename, delete. */
 export function BranchMenu() {
   const t = useText();
   const session = useSession();
-  const branches = useSessionState((state) => state.branches);
+  const branches = useListedBranches();
   const current = useSessionState((state) => state.branch);
   const [renaming, setRenaming] = useState(false);
   const at = branches.findIndex((branch) => branch.id === current);
@@ -42,9 +60,16 @@ export function BranchMenu() {
 function useLines(onRename: () => void): readonly MenuEntry[] {
   const t = useText();
   const session = useSession();
-  const branches = useSessionState((state) => state.branches);
+  const branches = useListedBranches();
   const current = useSessionState((state) => state.branch);
-  const nameOf = (id: string) => branches.find((branch) => branch.id === id)?.name ?? id;
+  const originOf = useBranchOrigin();
+  const remove = () => {
+    // The engine would continue on the session's first branch, which may be unlisted.
+    const next = branches.find(({ id }) => id !== current);
+    const first = session.state.branches.find(({ id }) => id !== current);
+    if (next !== undefined && first?.isUnlisted) session.switchBranch(next.id);
+    session.deleteBranch(current);
+  };
   return [
     { kind: 'label', id: 'switch', label: t('transport.branch.switch') },
     ...branches.map(
@@ -53,13 +78,7 @@ function useLines(onRename: () => void): readonly MenuEntry[] {
         id: branch.id,
         label: branch.name,
         checked: branch.id === current,
-        end:
-          branch.parent === ''
-            ? t('transport.branch.first')
-            : t('transport.branch.from', {
-                parent: nameOf(branch.parent),
-                clock: formatClock(branch.forkAtUs),
-              }),
+        end: originOf(branch),
         onSelect: () => session.switchBranch(branch.id),
       }),
     ),
@@ -89,7 +108,7 @@ function useLines(onRename: () => void): readonly MenuEntry[] {
       label: t('transport.branch.delete'),
       icon: Trash2,
       disabled: branches.length < 2,
-      onSelect: () => session.deleteBranch(current),
+      onSelect: remove,
     },
   ];
 }

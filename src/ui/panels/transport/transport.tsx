@@ -1,7 +1,7 @@
 import { lazy, Suspense, useLayoutEffect, useRef } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { useTimeAttribute, useSessionState } from '../../session/hooks.ts';
-import { BranchMenu } from './branch-menu.tsx';
+import { BranchMenu, useHasBranches } from './branch-menu.tsx';
 import { Clock } from './clock.tsx';
 import { LiveButton } from './live-button.tsx';
 import { Timeline } from './timeline.tsx';
@@ -50,7 +50,7 @@ function restoreFocusLater(): () => void {
 }
 
 function Controls() {
-  const hasBranches = useSessionState((state) => state.branches.length > 1);
+  const hasBranches = useHasBranches();
   return (
     <>
       <LiveButton />
