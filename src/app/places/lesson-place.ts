@@ -48,11 +48,20 @@ export const counterexamplePlace = (session: Session): PlaceDefinition<PlaceOf<'
 export const whatIfPlace = (session: Session): PlaceDefinition<PlaceOf<'what-if'>> => ({
   download,
   prepare: prepareDetour,
-  activate: () =>
-    followForks(session, () => {
+  activate: ({ returnTo }) => {
+    const unfollow = followForks(session, () => {
       session.markUsed(0);
       recordCopy(session);
-    }),
+    });
+    if (returnTo.kind === 'lesson') return unfollow;
+    // The tour's cluster needs the whole width.
+    const { isTerminalFolded } = session.state;
+    session.set({ isTerminalFolded: true });
+    return () => {
+      unfollow();
+      session.set({ isTerminalFolded });
+    };
+  },
 });
 
 /** The lesson that was on screen when the page was closed. */

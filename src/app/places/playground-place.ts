@@ -3,13 +3,12 @@ import { DEFAULT_WORLD } from '../../protocol/default-world.ts';
 import type { PaceSettings } from '../../ui/playback/pace-settings.ts';
 import { preloadClusterPicture } from '../../ui/scene/cluster-picture.tsx';
 import { focusTerminal, showsPrompt } from '../../ui/session/open-terminal.ts';
-import type { Place } from '../../ui/session/place.ts';
 import { onClusterChange } from '../../ui/session/places/cluster-change.ts';
 import type { Loader } from '../../ui/session/places/loader.ts';
 import { playLive, showCluster, showEmptyCluster } from '../../ui/session/places/open-cluster.ts';
 import type { Session } from '../../ui/session/session.ts';
 import type { SessionState } from '../../ui/session/state.ts';
-import { canBeLatest, type SavedCluster } from '../../ui/storage/saved-clusters.ts';
+import { canBeLatest } from '../../ui/storage/saved-clusters.ts';
 import { firstPaint } from '../first-paint.ts';
 import { handOverFirstPage } from '../first-page/follow-first-page.ts';
 
@@ -20,21 +19,14 @@ const clusterKeyOf = (session: Session): string => `${session.savedName} ${sessi
 
 const hasNamedBranch = ({ state }: Session): boolean => state.branches.some(({ id, name }) => id !== name);
 
-/** It may no longer be the session's current one, if another place has begun to load since. */
-function clusterSeenIn(
-  place: Place | undefined,
-  session: Session,
-): Pick<SavedCluster, 'session' | 'branch'> | undefined {
-  if (place?.kind === 'what-if') return place.copy;
-  if (place?.kind !== 'architecture') return undefined;
-  return session.savedClusters().find(({ origin }) => origin === 'sample');
-}
-
-/** A user without a cluster continues with the one that they were looking at, or else with an empty one. */
+/**
+ * A user without a cluster continues with that of the lesson they come from, or else with an empty one.
+ * Architecture's sample is too crowded for a first Pod.
+ */
 async function showFirstCluster(loader: Loader): Promise<void> {
   const { session, from } = loader;
   const { guest, branches, world } = session.state;
-  const seen = clusterSeenIn(from, session);
+  const seen = from?.kind === 'what-if' && from.returnTo.kind === 'lesson' ? from.copy : undefined;
   if (seen !== undefined && (await showCluster(loader, seen))) return;
   if (from?.kind === 'lesson') {
     const { copyLessonRun } = await loader.wait(() => import('./lesson-place.ts'));

@@ -99,9 +99,8 @@ export class Model {
       previous?.kind === 'lesson' ? ['own', 'copy'] : ['own'],
     );
     if (latest.fresh.length === 0) return latest;
-    // A user without work continues with what they saw last.
-    const seen =
-      previous?.kind === 'what-if' ? [previous.copy] : previous?.kind === 'architecture' ? samples : [];
+    // A user without work continues with the copy of a lesson, but never with the sample.
+    const seen = previous?.kind === 'what-if' && previous.returnTo.kind === 'lesson' ? [previous.copy] : [];
     return { ...latest, known: [...latest.known, ...seen] };
   }
 }

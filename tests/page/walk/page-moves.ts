@@ -386,11 +386,10 @@ export const testMisconception = leadTo(
 export const endDetour = leadTo(
   'return from the detour',
   8,
-  (tab, user) =>
-    !isReplaying(user) && (isIn(tab, 'counterexample') || (isIn(tab, 'what-if') && tab.isPresenting)),
+  (tab, user) => !isReplaying(user) && (isIn(tab, 'counterexample') || isIn(tab, 'what-if')),
   ({ here, load }) =>
     'returnTo' in here ? [load.hasStorage ? here.returnTo : withAnyStep(here.returnTo)] : [],
-  click(/^Back to (?:the lesson|Architecture)$/),
+  click(/^Back to (?:the lesson|the tour|Architecture)$/),
 );
 
 /** Present replays the latest action of any run. Elsewhere, a finished command has a button. */

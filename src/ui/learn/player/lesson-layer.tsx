@@ -14,6 +14,7 @@ import { useAtPlayhead, useSession, useSessionState, useStoryStep } from '../../
 import { goTo, updatePlace } from '../../session/places/navigator.ts';
 import { SubjectHighlight } from '../../widgets/subjects/subject-highlight.tsx';
 import { type DialRuns, useDialRuns } from '../dial/use-dial-runs.ts';
+import { DetourExit } from './detour-exit.tsx';
 import { FillInCallout } from './fill-in-callout.tsx';
 import { ManifestControls } from './manifest-controls.tsx';
 import { Recap } from './recap.tsx';
@@ -57,7 +58,8 @@ export function LessonLayer() {
 function LessonControls() {
   const played = useLessonPlayer();
   const kind = useSessionState((state) => state.place.kind);
-  if (played === null) return kind === 'playground' || kind === 'what-if' ? <ResumeButton /> : null;
+  if (kind === 'what-if') return <DetourExit />;
+  if (played === null) return kind === 'playground' ? <ResumeButton /> : null;
   if (kind === 'counterexample') return <WhatIfLayer scene={played.lesson} />;
   return <RunningLesson key={played.lesson.id} played={played} />;
 }

@@ -1,10 +1,11 @@
 /** The terminal folded to one line: the latest command with its result, or a preview, and a field to type in. */
-import { PanelLeftOpen, Play, Split, Square, Undo2 } from 'lucide-react';
+import { PanelLeftOpen, Play, Split, Square } from 'lucide-react';
 import { useStore } from 'zustand';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { useIsTouch } from '../../../kit/use-is-touch.ts';
-import { endDetour, startDetour } from '../../../lesson-state/detour.ts';
+import { DetourBackButton } from '../../../lesson-state/detour-back-button.tsx';
+import { startDetour } from '../../../lesson-state/detour.ts';
 import { useSession, useSessionState, useStoryStep } from '../../../session/hooks.ts';
 import { openTerminal } from '../../../session/open-terminal.ts';
 import { isClusterPending } from '../../../session/state.ts';
@@ -132,11 +133,5 @@ function DetourButton() {
         {t('terminal.line.whatIf')}
       </Button>
     );
-  return (
-    place.kind === 'what-if' && (
-      <Button look="primary" icon={Undo2} onClick={() => void endDetour(session)}>
-        {t(place.returnTo.kind === 'lesson' ? 'lessons.back' : 'place.backToTour')}
-      </Button>
-    )
-  );
+  return <DetourBackButton />;
 }
