@@ -4,7 +4,7 @@ import { offersGestures } from '../../session/gesture.ts';
 import { useTimeAttribute, useSessionState } from '../../session/hooks.ts';
 import { DecisionMarks } from '../../widgets/caption/decision-marks.tsx';
 import { ProgressRow } from '../../widgets/caption/progress.tsx';
-import { BranchMenu } from './branch-menu.tsx';
+import { BranchMenu, useHasBranches } from './branch-menu.tsx';
 import { ChapterBar } from './chapter-bar.tsx';
 import { Clock } from './clock.tsx';
 import { LiveButton } from './live-button.tsx';
@@ -53,7 +53,7 @@ function PodPath() {
 }
 
 function Time() {
-  const hasBranches = useSessionState((state) => state.branches.length > 1);
+  const hasBranches = useHasBranches();
   return (
     <>
       <Clock />
