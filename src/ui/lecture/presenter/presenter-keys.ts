@@ -119,11 +119,13 @@ function answer(event: KeyboardEvent, controller: PresenterController, isTabbed:
   if (meaning === null) return;
   // Else a button that was only clicked would now wear the ring of the keyboard.
   if (!isTabbed) leaveButton(event);
-  showPressedKey(
-    controller,
-    presenterKeyLabel(press.ctrlOrMeta ? `Ctrl ${event.key.toUpperCase()}` : event.key),
-    meaning.name,
-  );
+  // A clicker's press is no key to learn, and its label would cover the picture at every step.
+  if (!isClicker(event.key))
+    showPressedKey(
+      controller,
+      presenterKeyLabel(press.ctrlOrMeta ? `Ctrl ${event.key.toUpperCase()}` : event.key),
+      meaning.name,
+    );
   meaning.run();
 }
 

@@ -67,7 +67,7 @@ export function ChapterBar({ replay }: { readonly replay: Replay }) {
   // While the next chapter loads, the one on screen already counts as played.
   const before = (status === 'loading' ? played.slice(0, -1) : played).slice(-NEIGHBOURS_MAX);
   const after = waiting
-    .filter(({ afterUs, stepCount }) => afterUs === undefined || stepCount !== undefined)
+    .filter(({ afterUs, resultUs }) => afterUs === undefined || resultUs !== undefined)
     .slice(0, NEIGHBOURS_MAX);
   const groups = [
     ...before.map(neighbour('past')),

@@ -38,6 +38,11 @@ export class ChapterStory implements StorySource {
     return this.#steps;
   }
 
+  /** Where the last step holds. */
+  get resultUs(): number {
+    return this.steps.at(-1)?.standUs ?? this.action.atUs;
+  }
+
   /** A caption lasts until the next step, so the last one is repeated. Playback ends when it reaches the copy. */
   readonly storySteps = (): readonly StoryStep[] => {
     this.#read();

@@ -20,8 +20,8 @@ export interface Chapter {
   readonly lastsToUs?: number;
   /** It opens paused, at this instant or the nearest step. */
   readonly opensAtUs?: number;
-  /** Known once it has been loaded. */
-  readonly stepCount?: number;
+  /** Where a continuation's last step holds. Set once it is known to have steps. */
+  readonly resultUs?: number;
 }
 
 export const isSameAction = (a: Prompt, b: Prompt): boolean => a.id === b.id && a.atUs === b.atUs;

@@ -29,7 +29,7 @@ const chart = setup({
     forget: named,
     holdCluster: named,
     interrupt: named,
-    keepLongStory: named,
+    keepLongStories: named,
     playStep: named,
     queueEarlier: named,
     queueUnplayed: named,
@@ -103,7 +103,7 @@ export const playerChart = chart.createMachine({
       on: {
         act: { target: 'cluster', actions: ['interrupt', 'returnToNow'] },
         follow: { target: 'scene', actions: 'setAside' },
-        leave: { target: 'cluster', actions: ['keepLongStory', 'returnToNow'] },
+        leave: { target: 'cluster', actions: ['keepLongStories', 'returnToNow'] },
         reset: { target: 'cluster', actions: ['forget', 'returnToNow'] },
         rewind: { target: 'cluster', actions: 'forget' },
       },

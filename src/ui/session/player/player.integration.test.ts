@@ -207,6 +207,9 @@ describe('Next', () => {
     await page.press(1);
     page.session.player.leave();
     expect(page.session.playhead.us).toBe(nowUs);
+    await page.type('kubectl get nodes');
+    await page.press(1);
+    page.session.player.leave();
     expect((await pressUntilLive(page)).chapters).toEqual(['root.fault, continued', 'Live']);
   });
 

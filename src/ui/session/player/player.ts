@@ -5,12 +5,13 @@ import { commandsIn, runningPrompt } from '../../trace/terminal-commands.ts';
 import { CLOSE_UPS, decisionPodOf, isOpenOnCanvas, savedCanvas, without, withView } from '../canvas.ts';
 import { closeForNext } from '../citation.ts';
 import { permits } from '../permissions.ts';
-import { isClusterOnScreen, labRulesOf } from '../place.ts';
+import { isClusterOnScreen } from '../place.ts';
 import type { Session } from '../session.ts';
 import type { PlayerStatus, Replay, SessionState } from '../state.ts';
+import { chapterBefore, moveInLive, unplayedOf } from './chapter-choice.ts';
 import { ChapterQueue } from './chapter-queue.ts';
 import type { ChapterStory } from './chapter-story.ts';
-import { type Chapter, type Prompt, promptsIn } from './chapters.ts';
+import type { Chapter, Prompt } from './chapters.ts';
 import { focusClusterOf, loadStory, restoreTraceOf, whenApplied } from './load-chapter.ts';
 import { moveWithin, type NextMove } from './next-move.ts';
 import { playerChart, type PlayerEvent } from './player.chart.ts';
@@ -69,7 +70,7 @@ export class Player {
         forget: () => this.#forget(),
         holdCluster: () => this.#holdCluster(),
         interrupt: () => this.#interrupt(),
-        keepLongStory: () => this.#keepLongStory(),
+        keepLongStories: () => this.#keepLongStories(),
         playStep: () => this.#playStep(),
         queueEarlier: () => this.#queueEarlier(),
         queueUnplayed: () => this.#queueUnplayed(),
@@ -134,7 +135,7 @@ export class Player {
       case 'lesson':
         return moveWithin(storySteps, playhead) ?? { kind: 'end' };
       case 'live':
-        return this.#moveInLive();
+        return moveInLive(this.#session, this.#queue);
     }
   }
 
@@ -259,47 +260,20 @@ export class Player {
     const story = this.#story;
     if (story === undefined || state.player.status !== 'playing' || !playhead.isReplaying) return;
     const { us } = playhead;
-    const [first, last] = [story.steps[0], story.steps.at(-1)];
+    const [first] = story.steps;
     // The frame that passes the end may go far beyond it.
-    const shownUs = Math.min(us, last?.standUs ?? us);
+    const shownUs = Math.min(us, story.resultUs);
     if (state.replay?.returnUs === undefined) playhead.playedToUs = Math.max(playhead.playedToUs, shownUs);
-    const isPastEnd = us >= (last?.standUs ?? 0) + 1;
+    const isPastEnd = us >= story.resultUs + 1;
     const isBeforeStart = us < Math.min(story.action.atUs, Math.floor(first?.atUs ?? 0));
     if (!isPastEnd && !isBeforeStart) return;
     if (isPastEnd ? this.#staysOpen : this.#options.staysOpen) {
-      playhead.seek(isPastEnd ? (last?.standUs ?? us) : Math.ceil(first?.atUs ?? us));
+      playhead.seek(isPastEnd ? story.resultUs : Math.ceil(first?.atUs ?? us));
       playhead.pause();
     } else {
       this.#playsOn = playhead.playing;
       this.#send(isPastEnd ? 'end' : 'rewind');
     }
-  }
-
-  /** The user's actions on this branch up to an instant. A lab's setup is not among them. */
-  #promptsUpTo(us: number): readonly Prompt[] {
-    const { wholeTrace, state } = this.#session;
-    if (!permits(state, 'rewind')) return [];
-    const fromUs = labRulesOf(state)?.startUs ?? 0;
-    return promptsIn(wholeTrace).filter(({ atUs }) => atUs >= fromUs && atUs <= us);
-  }
-
-  /** Those that a copy of a cluster has inherited are not new. */
-  #unplayed(): readonly Prompt[] {
-    const { playhead, state } = this.#session;
-    const forkAtUs = state.branches.find(({ id }) => id === state.branch)?.forkAtUs ?? 0;
-    const prompts = this.#promptsUpTo(playhead.us).filter(({ atUs }) => atUs >= forkAtUs);
-    const latest = prompts.at(-1);
-    return latest !== undefined && this.#queue.isNew(latest) ? prompts : [];
-  }
-
-  #moveInLive(): NextMove {
-    const { playhead, state } = this.#session;
-    // A chapter would end the comparison.
-    if (state.compare !== null) return { kind: 'skip' };
-    const prompt = this.#unplayed().at(-1);
-    const chapter = prompt === undefined ? this.#queue.waiting[0] : { prompt };
-    if (chapter !== undefined) return { kind: 'chapter', chapter };
-    return { kind: playhead.isInPast ? 'live' : 'skip' };
   }
 
   /** A Pod's path may go on in time that is still to be computed. */
@@ -311,13 +285,7 @@ export class Player {
   }
 
   #earlierChapter(): Chapter | undefined {
-    const { playhead, state } = this.#session;
-    if (!permits(state, 'live') || state.compare !== null) return undefined;
-    const current = this.#story?.chapter.prompt;
-    const played = this.#queue.played.at(-1);
-    if (played !== undefined && (current !== undefined || this.#unplayed().length === 0)) return played;
-    const prompt = this.#promptsUpTo(playhead.us).findLast(({ id }) => id < (current?.id ?? Infinity));
-    return prompt && { prompt };
+    return chapterBefore(this.#session, this.#queue, this.#story?.chapter);
   }
 
   #queueEarlier(): void {
@@ -326,13 +294,15 @@ export class Player {
     const queue = this.#queue;
     if (earlier === queue.played.at(-1)) queue.takePlayed();
     else queue.dropRestOf(earlier.prompt);
-    if (this.#story !== undefined) queue.addFirst({ ...this.#story.chapter, opensAtUs: undefined });
+    const { us, playedToUs } = this.#session.playhead;
+    const current = this.#story?.chapter;
+    if (current !== undefined) queue.addFirst({ ...current, opensAtUs: undefined });
     this.#story = undefined;
-    queue.addFirst({ ...earlier, opensAtUs: this.#session.playhead.playedToUs });
+    queue.addFirst({ ...earlier, opensAtUs: current === undefined ? us : playedToUs });
   }
 
   #queueUnplayed(): void {
-    this.#queue.addLatest(this.#unplayed());
+    this.#queue.addLatest(unplayedOf(this.#session, this.#queue));
   }
 
   #holdCluster(): void {
@@ -383,7 +353,7 @@ export class Player {
       if (chapter.afterUs === undefined) return;
       const story = await loadStory(this.#session, chapter, signal);
       if (signal.aborted) return;
-      this.#queue.replace(chapter, story && { ...chapter, stepCount: story.steps.length });
+      this.#queue.replace(chapter, story && { ...chapter, resultUs: story.resultUs });
       this.#publish();
     }
   }
@@ -418,12 +388,11 @@ export class Player {
     this.#begin(story);
   }
 
-  #begin({ chapter: { opensAtUs }, steps }: ChapterStory): void {
+  #begin({ chapter: { opensAtUs }, steps, resultUs }: ChapterStory): void {
     const { playhead, state } = this.#session;
     const [step] = steps;
     if (step === undefined) return;
-    const lastUs = steps.at(-1)?.standUs ?? step.standUs;
-    if (opensAtUs !== undefined) playhead.seek(Math.max(Math.ceil(step.atUs), Math.min(opensAtUs, lastUs)));
+    if (opensAtUs !== undefined) playhead.seek(Math.max(Math.ceil(step.atUs), Math.min(opensAtUs, resultUs)));
     else if (this.#playsOn && !state.reducedMotion) playhead.play();
     else playhead.playStep(step);
   }
@@ -452,9 +421,9 @@ export class Player {
     if (story === undefined) return;
     this.#story = undefined;
     const { us } = this.#session.playhead;
-    const stepCount = Math.max(1, story.steps.filter(({ atUs }) => atUs <= us).length);
-    const untilUs = stepCount < story.steps.length ? us : story.chapter.untilUs;
-    this.#queue.addPlayed({ ...story.chapter, opensAtUs: undefined, untilUs, stepCount });
+    const shownUs = Math.max(us, story.steps[0]?.atUs ?? us);
+    const untilUs = story.steps.some(({ atUs }) => atUs > shownUs) ? shownUs : story.chapter.untilUs;
+    this.#queue.addPlayed({ ...story.chapter, opensAtUs: undefined, untilUs });
   }
 
   /** Finishes the step on screen, and queues those after it. */
@@ -467,24 +436,26 @@ export class Player {
     const step = storyStepAt(story.steps, playhead.us) ?? story.steps[0];
     if (step === undefined || this.#way?.returnUs !== undefined) return;
     playhead.playedToUs = Math.max(playhead.playedToUs, step.standUs);
-    const stepCount = story.steps.length - 1 - story.steps.indexOf(step);
+    const { resultUs } = story;
     const { prompt, untilUs } = story.chapter;
     const lastsToUs = Math.min(story.endUs, Math.floor(playhead.playedToUs));
-    if (stepCount > 0) this.#queue.addFirst({ prompt, untilUs, afterUs: step.standUs, lastsToUs, stepCount });
+    if (step.standUs < resultUs)
+      this.#queue.addFirst({ prompt, untilUs, afterUs: step.standUs, lastsToUs, resultUs });
     this.#notePlayed();
   }
 
-  #keepLongStory(): void {
+  #keepLongStories(): void {
     const { playhead } = this.#session;
     const story = this.#story;
-    const resultUs = story?.steps.at(-1)?.standUs ?? 0;
-    this.#queue.waiting = [];
+    const isLong = ({ resultUs = 0 }: Pick<Chapter, 'resultUs'>) =>
+      resultUs - playhead.playedToUs > SHORT_STORY_IN_US;
+    this.#queue.waiting = this.#queue.waiting.filter(isLong);
     this.#loading = null;
-    if (resultUs - playhead.playedToUs > SHORT_STORY_IN_US) return this.#interrupt();
+    if (story !== undefined && isLong(story)) return this.#interrupt();
     if (story === undefined || this.#way?.returnUs !== undefined) return;
-    playhead.playedToUs = Math.max(playhead.playedToUs, resultUs);
+    playhead.playedToUs = Math.max(playhead.playedToUs, story.resultUs);
     if (story.chapter.prompt.kind === 'log') this.finishCommand(story.chapter.prompt.source);
-    this.#queue.addPlayed({ ...story.chapter, opensAtUs: undefined, stepCount: story.steps.length });
+    this.#queue.addPlayed({ ...story.chapter, opensAtUs: undefined });
     this.#story = undefined;
   }
 
