@@ -15,6 +15,7 @@ async function expectTargetHeight(page: Page, leastInPx: number): Promise<void> 
   const terminal = page.getByRole('tab', { name: 'Terminal', exact: true });
   await expect.poll(heightOf(terminal)).toBeGreaterThanOrEqual(leastInPx);
   await page.keyboard.press('3');
+  await page.getByRole('radio', { name: 'Requests' }).click();
   const request = page.getByRole('region', { name: 'Requests', exact: true }).locator('td button').first();
   await expect.poll(heightOf(request)).toBeGreaterThanOrEqual(leastInPx);
 }

@@ -135,6 +135,7 @@ test('changing the depth keeps the instant and the state', async () => {
       await expect(page.locator(`[aria-label="${name}"]`)).toHaveAttribute('data-t', String(before.atUs));
   };
   await switchDepth('3', 'wire', 'Time');
+  await page.getByRole('radio', { name: 'Requests' }).click();
   const requests = page.getByRole('region', { name: 'Requests', exact: true });
   await expect(requests.locator('[aria-current]')).toHaveCount(1);
   await switchDepth('1', 'story', 'What happens and why');

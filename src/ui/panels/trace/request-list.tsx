@@ -31,7 +31,7 @@ export function RequestList() {
             <tr>
               <th className={css.number}>ms</th>
               <th>{t('panels.requests.verb')}</th>
-              <th>URI</th>
+              <th className={css.uri}>URI</th>
               <th>{t('panels.requests.code')}</th>
               <th className={css.number}>µs</th>
               <th className={css.number}>{t('panels.requests.bytes')}</th>
@@ -78,7 +78,6 @@ function Head({ sent, us, shown, filter, onFilter }: HeadProps) {
   const t = useText();
   return (
     <header>
-      <b>{t('panels.requests.title')}</b>
       <span className="t3">
         {t('panels.requests.inView', {
           shown,
@@ -136,10 +135,6 @@ function requestLabel(hop: HopEvent): string {
     : `${hop.label} · ${shortPart(hop.from)} → ${shortPart(hop.to)}`;
 }
 
-/** The end of a path says more than its beginning, which is the same in all. */
-const shortPath = (words: string): string =>
-  words.replace(/^(put |delete |get )?\/(?:api\/v1|apis\/[^/]+\/[^/]+|registry)\/(?:namespaces\/)?/, '$1…/');
-
 const REPLICATED: ReadonlySet<string> = new Set([APISERVER, SCHEDULER, CONTROLLERS]);
 
 /** `kube-apiserver/cp-1` → `kube-apiserver`, `kubelet/node-2` stays: only nodes have more than one of a kind on the wire. */
@@ -177,23 +172,18 @@ function Row({ hop, us, picked, current }: RowProps) {
       : hop.role === 'event'
         ? hop.dueAtUs - hop.atUs
         : 0;
-  const words = requestLabel(hop);
   return (
     <tr data-later={later} data-picked={picked} aria-current={current ? 'step' : undefined}>
       <td className={`${css.time} ${css.number}`}>{(hop.atUs / 1000).toFixed(3)}</td>
-      <td className={css.verb} title={hop.verb} style={{ color: later ? undefined : `var(--w-${hop.wire})` }}>
+      <td className={css.verb} style={{ color: later ? undefined : `var(--w-${hop.wire})` }}>
         {hop.verb}
       </td>
       <td className={css.uri}>
-        <button
-          type="button"
-          title={words}
-          onClick={() => session.select({ kind: 'hop', id: String(hop.id) })}
-        >
-          {shortPath(words)}
+        <button type="button" onClick={() => session.select({ kind: 'hop', id: String(hop.id) })}>
+          {requestLabel(hop)}
         </button>
       </td>
-      <td title={state}>{state}</td>
+      <td>{state}</td>
       <td className={css.number}>{took > 0 ? took.toLocaleString('en').replaceAll(',', ' ') : ''}</td>
       <td className={css.number}>
         {hop.sizeInBytes > 0 ? hop.sizeInBytes.toLocaleString('en').replaceAll(',', ' ') : ''}

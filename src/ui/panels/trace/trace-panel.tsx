@@ -1,18 +1,30 @@
-import { useSize } from '../../kit/resize.ts';
+import { useState } from 'react';
+import { useText } from '../../kit/i18n.ts';
+import { SegmentedControl } from '../../kit/tabs.tsx';
+import { PauseMenu } from './pause-menu.tsx';
 import { RequestList } from './request-list.tsx';
-import css from './trace-view.module.css';
+import css from './trace-panel.module.css';
 import { TraceView } from './trace-view.tsx';
 
-const TALL_FROM_IN_PX = 480;
-const measureIsTall = ({ height }: DOMRectReadOnly): boolean => height >= TALL_FROM_IN_PX;
+const VIEWS = ['tracks', 'requests'] as const;
 
-/** The Trace tab: the tracks, and above them the list of requests where the panel is tall enough. */
+/** The Trace tab: the tracks or the list of requests, and the conditions that pause playback. */
 export function TracePanel() {
-  const { ref, size: isTall } = useSize<HTMLDivElement, boolean>(false, measureIsTall);
+  const t = useText();
+  const [view, setView] = useState<(typeof VIEWS)[number]>('tracks');
   return (
-    <div ref={ref} className={css.panel}>
-      {isTall && <RequestList />}
-      <TraceView />
+    <div className={css.panel}>
+      <div className={css.bar}>
+        <SegmentedControl
+          small
+          label={t('panels.trace.title')}
+          value={view}
+          options={VIEWS.map((id) => ({ id, label: t(`panels.${id}.title`) }))}
+          onChange={setView}
+        />
+        <PauseMenu />
+      </div>
+      {view === 'tracks' ? <TraceView /> : <RequestList />}
     </div>
   );
 }
