@@ -6,6 +6,7 @@ import { useThrottledAtPlayhead, useViewState } from '../../session/hooks.ts';
 import { InScene } from '../frame/in-scene.tsx';
 import { useXrayView, XrayViewSwitch } from '../frame/view-switch.tsx';
 import { GenericXray } from '../generic/generic-xray.tsx';
+import { latestWrittenAt } from '../own-objects.ts';
 import css from './request.module.css';
 import { RequestView } from './request-view.tsx';
 import './texts.ts';
@@ -19,9 +20,8 @@ export function ApiserverXray({ part }: { readonly part: string }): ReactNode {
   const t = useText();
   const views = useIsPhone() ? PHONE_VIEWS : VIEWS;
   const view = useXrayView(views);
-  const changed = useThrottledAtPlayhead(
-    (trace, us) =>
-      trace.objectWrites.findLast(({ atUs, key }) => atUs <= us && key.startsWith('pods/'))?.key ?? '',
+  const changed = useThrottledAtPlayhead((trace, us) =>
+    latestWrittenAt(trace, us, (key) => key.startsWith('pods/')),
   );
   const isStopped = useViewState(part)?.status === 'stopped';
   return (

@@ -9,6 +9,7 @@ import type { TraceWindow } from '../../trace/trace-window.ts';
 import { InScene } from '../frame/in-scene.tsx';
 import { useXrayView, XrayControls, XrayViewSwitch } from '../frame/view-switch.tsx';
 import { GenericXray } from '../generic/generic-xray.tsx';
+import { isOwnKey } from '../own-objects.ts';
 import { Picker } from '../stages/picker.tsx';
 import './texts.ts';
 
@@ -36,7 +37,11 @@ function LatestReconcile(): ReactNode {
     useCallback(
       (trace: TraceWindow, us: number) => {
         const about = parseAbout(`controller:${controller}`);
-        const run = pickRun(matchingRuns(trace, about, us), about);
+        const runs = matchingRuns(trace, about, us);
+        const own = runs.filter(
+          (one) => CONTROLLER_KINDS.has(one.controller) && isOwnKey(trace, objectKeyOf(one)),
+        );
+        const run = pickRun(own.length > 0 ? own : runs, about);
         return run ? objectKeyOf(run) : '';
       },
       [controller],

@@ -6,6 +6,7 @@ import { insideAboutOf } from '../../session/canvas.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { InScene } from '../frame/in-scene.tsx';
 import { useXrayView, XrayViewSwitch } from '../frame/view-switch.tsx';
+import { latestWrittenAt } from '../own-objects.ts';
 import css from './etcd-xray.module.css';
 import { Members } from './members.tsx';
 import './texts.ts';
@@ -21,10 +22,8 @@ const AWAY = [10, 60, 180, 600, 900] as const;
 
 /** That of any object that is not written routinely. */
 function LatestWrite() {
-  const key = useThrottledAtPlayhead(
-    (trace, us) =>
-      trace.objectWrites.findLast((write) => write.atUs <= us && !/^(?:leases|events)\b/.test(write.key))
-        ?.key ?? '',
+  const key = useThrottledAtPlayhead((trace, us) =>
+    latestWrittenAt(trace, us, (written) => !/^(?:leases|events)\b/.test(written)),
   );
   return <InScene pictures={[showForm('raft', 'layers', { subjects: [key] })]} />;
 }

@@ -8,6 +8,7 @@ import type { TraceWindow } from '../../trace/trace-window.ts';
 import { InScene } from '../frame/in-scene.tsx';
 import { useXrayView, XrayControls, XrayViewSwitch } from '../frame/view-switch.tsx';
 import { GenericXray } from '../generic/generic-xray.tsx';
+import { ownPodsAt } from '../own-objects.ts';
 import css from './kubelet-xray.module.css';
 import { type PodPicture, podPictureAt } from './model/pod-picture.ts';
 import { PodHeading, PodPicker, Stages } from './pod-heading.tsx';
@@ -63,7 +64,7 @@ function OnePod({ part, view }: { readonly part: string; readonly view: View }) 
   const selected = useSessionState((state) => state.selection?.id ?? '');
   const read = useCallback(
     (trace: TraceWindow, us: number) =>
-      podPictureAt(trace, { kubelet: part, runtime }, [about, selected], us),
+      podPictureAt(trace, { kubelet: part, runtime }, [about, selected, ...ownPodsAt(trace, us)], us),
     [part, runtime, about, selected],
   );
   const picture = useThrottledAtPlayhead(read);

@@ -1,10 +1,13 @@
-import type { ViewState, SchedulerDetail } from '../../../protocol/view-state.ts';
+import type { Decision, ViewState, SchedulerDetail } from '../../../protocol/view-state.ts';
 import { useText } from '../../kit/i18n.ts';
+import { schedulingCyclesOf } from '../../narration/decision/cycles.ts';
 import { showForm } from '../../narration/direction.ts';
-import { useViewState } from '../../session/hooks.ts';
+import { useThrottledAtPlayhead, useViewState } from '../../session/hooks.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
 import { useIsPresenting } from '../frame/frame.tsx';
 import { InScene } from '../frame/in-scene.tsx';
 import { useXrayView, XrayViewSwitch } from '../frame/view-switch.tsx';
+import { ownPodsAt } from '../own-objects.ts';
 import { Cycles } from './cycles.tsx';
 import { DecisionTable } from './decision-table.tsx';
 import { Queues } from './queues.tsx';
@@ -15,6 +18,15 @@ function schedulerDetailOf(viewState: ViewState | undefined): SchedulerDetail | 
   return viewState?.detail.kind === 'kube-scheduler' ? viewState.detail : undefined;
 }
 
+/** The latest decision about the newest of the user's Pods that has one. */
+function ownDecisionAt(trace: TraceWindow, us: number): Decision | null {
+  for (const pod of ownPodsAt(trace, us)) {
+    const cycle = schedulingCyclesOf(trace, pod).findLast(({ decision }) => decision.startedAtUs <= us);
+    if (cycle !== undefined) return cycle.decision;
+  }
+  return null;
+}
+
 const VIEWS = ['placement', 'details'] as const;
 const PRESENTED_VIEWS = ['queues', 'decision', 'placement'] as const;
 
@@ -22,11 +34,12 @@ const PRESENTED_VIEWS = ['queues', 'decision', 'placement'] as const;
 export function SchedulerXray({ part }: { readonly part: string }) {
   const t = useText();
   const detail = schedulerDetailOf(useViewState(part));
+  const own = useThrottledAtPlayhead(ownDecisionAt);
   const isPresenting = useIsPresenting();
   const views = isPresenting ? PRESENTED_VIEWS : VIEWS;
   const view = useXrayView<(typeof views)[number]>(views);
   if (!detail) return <p className="t3">{t('xray.stopped')}</p>;
-  const { decision } = detail;
+  const decision = own ?? detail.decision;
   return (
     <>
       <XrayViewSwitch<typeof view>
@@ -48,7 +61,7 @@ export function SchedulerXray({ part }: { readonly part: string }) {
                 <Cycles part={part} detail={detail} />
               </>
             ) : (
-              <LastDecision detail={detail} />
+              <LastDecision decision={decision} />
             )}
           </div>
         ) : (
@@ -56,7 +69,7 @@ export function SchedulerXray({ part }: { readonly part: string }) {
             <Queues detail={detail} />
             <div className={css.main}>
               <Cycles part={part} detail={detail} />
-              <LastDecision detail={detail} />
+              <LastDecision decision={decision} />
             </div>
           </div>
         )}
@@ -65,13 +78,13 @@ export function SchedulerXray({ part }: { readonly part: string }) {
   );
 }
 
-function LastDecision({ detail }: { readonly detail: SchedulerDetail }) {
+function LastDecision({ decision }: Pick<SchedulerDetail, 'decision'>) {
   const t = useText();
-  if (!detail.decision) return <p className={css.none}>{t('xray.scheduler.none')}</p>;
+  if (!decision) return <p className={css.none}>{t('xray.scheduler.none')}</p>;
   return (
     <>
-      <DecisionTable decision={detail.decision} />
-      <WhyNot decision={detail.decision} />
+      <DecisionTable decision={decision} />
+      <WhyNot decision={decision} />
     </>
   );
 }
