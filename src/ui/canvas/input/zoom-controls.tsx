@@ -1,7 +1,7 @@
 import { Crosshair, LayoutDashboard, type LucideIcon, Maximize, Minus, Plus } from 'lucide-react';
 import { createPortal } from 'react-dom';
 import { type TextCode, useText } from '../../kit/i18n.ts';
-import { useSlot } from '../../kit/slot.tsx';
+import { Slot, useSlot } from '../../kit/slot.tsx';
 import { Tooltip } from '../../kit/tooltip.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { ViewCommand } from '../../session/view-command.ts';
@@ -59,6 +59,7 @@ export function ZoomControls({ isRow, following, isMoved, canPutBack }: ZoomCont
           />
         </div>
       )}
+      <Slot name="control:beside-zoom" className={css.pair} />
     </div>
   );
   return toolbar ? createPortal(controls, toolbar) : controls;

@@ -1,8 +1,10 @@
 import './texts.ts';
 import { Eye } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { Button } from '../../../kit/button.tsx';
+import { createPortal } from 'react-dom';
+import { Button, IconButton } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
+import { useSlot } from '../../../kit/slot.tsx';
 import { isCloseUp } from '../../../session/canvas.ts';
 import { setInside } from '../../../session/change-canvas.ts';
 import { useSession, useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
@@ -56,16 +58,18 @@ export function OutageButton() {
   const hasLogs = useHasElasticsearch();
   const isWire = useSessionState((state) => state.depth === 3);
   const isBroken = useThrottledAtPlayhead((trace, us) => outageAt(trace, us) !== null);
+  const slot = useSlot('control:beside-zoom');
+  const hasToolbar = useSlot('canvas-tools') !== undefined;
   useOpensByItself(isBroken);
   if (!isBroken || isWire || !(hasMetrics || hasLogs)) return null;
-  return (
-    <Button
-      className={css.corner}
-      icon={Eye}
-      title={t('outage.open.why')}
-      onClick={() => setInside(session, { part: 'outage' })}
-    >
-      {t('outage.open')}
+  const open = () => setInside(session, { part: 'outage' });
+  // Over the picture, the zoom buttons leave room for an icon only.
+  const button = hasToolbar ? (
+    <Button look="quiet" icon={Eye} aria-label={t('outage.open')} title={t('outage.open.why')} onClick={open}>
+      <span className={css.label}>{t('outage.open')}</span>
     </Button>
+  ) : (
+    <IconButton icon={Eye} label={t('outage.open')} onClick={open} />
   );
+  return slot === undefined ? <div className={css.corner}>{button}</div> : createPortal(button, slot);
 }
