@@ -57,8 +57,8 @@ test('a Pod is placed by dragging or with keys, and its controls are accessible'
 
   await test.step('the first fault unfolds the panels with its impact', async () => {
     await page.keyboard.press('Escape');
-    await button('Add fault').click();
-    await page.getByText('Power off node-2').click();
+    await page.locator('[data-focus="nodes/node-2"]').press('Shift+F10');
+    await page.getByRole('menuitem', { name: /^Power off node-2/ }).click();
     await expect(page.getByText('Fault impact')).toBeVisible();
   });
 

@@ -42,6 +42,7 @@ async function expectRoomyLayout(page: Page): Promise<void> {
   await settle(page);
   expect(await columnsOf(page)).toBeGreaterThanOrEqual(80);
   await page.getByRole('button', { name: 'etcd', exact: true }).click();
+  await page.locator('[data-actions-menu]').getByRole('button', { name: 'Details' }).click();
   await expect(inspectorOf(page).getByRole('heading', { name: /^etcd/ })).toBeVisible();
   await settle(page);
   const scene = await page.locator('#map').boundingBox();

@@ -97,7 +97,7 @@ test('nothing covers the scene or the controls around it', async ({ page }) => {
     await page.getByRole('button', { name: /^Replay: kubectl create ingress/ }).click();
     const command = await boxOf(page.locator('[data-replayed-command]'));
     expect(command.left).toBeGreaterThan((await boxOf(page.locator('[data-view-switch]'))).right);
-    expect(command.right).toBeLessThan((await boxOf(page.getByRole('button', { name: 'Add fault' }))).left);
+    expect(command.right).toBeLessThan((await boxOf(page.getByRole('button', { name: 'Zoom out' }))).left);
   });
 
   await test.step('a term under a resting pointer gets no tooltip, and PageDown draws no focus ring', async () => {

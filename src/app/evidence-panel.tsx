@@ -95,7 +95,7 @@ const isSender = (state: SessionState): boolean =>
   state.selection?.id === USERS && state.inspectorTab !== 'diagnosis' && permits(state, 'anyAction');
 
 const hasFaultButtons = (state: SessionState): boolean =>
-  permits(state, 'faults') && isComponent(state.selection);
+  permits(state, 'faults') && state.selection?.kind === 'edge';
 
 export function EvidencePanel({ isReadOnly = false }: { readonly isReadOnly?: boolean }) {
   const t = useText();

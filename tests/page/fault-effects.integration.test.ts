@@ -18,6 +18,8 @@ const RESTORE_ONE_MEMBER = `ssh cp-1 'sleep 10
   etcdutl snapshot restore x.db --data-dir /var/lib/etcd-new
   sed -i "s#path: /var/lib/etcd#&-new#" /etc/kubernetes/manifests/etcd.yaml'`;
 
+/** With the Slow motion switch on, each fault would start its replay. */
+const openPaused = () => openInSlowMotion(undefined, { preferences: { slowMotion: false } });
 const trayOf = (page: TestPage) => page.getByRole('group', { name: 'Faults', exact: true });
 const impactOf = (page: TestPage) => page.getByRole('group', { name: 'Fault impact' });
 const inject = (page: TestPage, fault: Fault, inUs: number) =>
@@ -27,8 +29,8 @@ async function breakInTray(page: TestPage, part: string, how: string): Promise<v
   page.session.playhead.pause();
   const before = actionCount(page);
   await openTab(page, 'Faults');
-  await trayOf(page).getByRole('button', { name: 'Break something' }).click();
-  const choice = page.getByRole('group', { name: 'Break something' });
+  await trayOf(page).getByRole('button', { name: 'Add fault' }).click();
+  const choice = page.getByRole('group', { name: 'Add fault' });
   await choice.getByRole('button', { name: part, exact: true }).first().click();
   await choice.getByRole('menuitem', { name: how }).click();
   await page.eventually(() => actionCount(page)).toBe(before + 1);
@@ -45,7 +47,7 @@ async function healInTray(page: TestPage, fault: string): Promise<void> {
 }
 
 test('a Pod stays Pending while the scheduler is stopped, and runs once it is healed', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   await buttonOf(page, /^kube-scheduler/).click({ button: 'right' });
   const menu = page.getByRole('dialog', { name: 'Break the selected item' });
   await menu.getByRole('menuitem', { name: 'Stop kube-scheduler' }).click();
@@ -70,7 +72,7 @@ test('a Pod stays Pending while the scheduler is stopped, and runs once it is he
 });
 
 test('writes commit with one etcd member isolated, and wait with two', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   // Not etcd-3: kubectl's next connection goes to the API server that uses it, and that write would time out.
   await breakInTray(page, 'etcd-2', 'Isolate etcd-2');
   await expect(trayOf(page)).toContainText('etcd-2 isolated');
@@ -93,7 +95,7 @@ test('writes commit with one etcd member isolated, and wait with two', async () 
 });
 
 test('kubectl works without one API server, but not without the load balancer', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   await runAndAdvance(page, RUN_WEB, 8_000_000);
   await breakInTray(page, 'kube-apiserver cp-1', 'Crash kube-apiserver cp-1');
   await advanceBy(page, 1_000_000);
@@ -108,7 +110,7 @@ test('kubectl works without one API server, but not without the load balancer', 
 });
 
 test('a Pod is bound but does not start until its kubelet is healed', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   for (const node of ['node-1', 'node-2', 'node-3'])
     await breakInTray(page, `kubelet ${node}`, `Crash kubelet ${node}`);
   await expect(trayOf(page)).toContainText('kubelet node-3 crashed');
@@ -122,14 +124,11 @@ test('a Pod is bound but does not start until its kubelet is healed', async () =
 });
 
 test('the inspector and the inside view show that an etcd member is off with its machine', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   await inject(page, { kind: 'power-off', machine: 'cp-3' }, 3_000_000);
   page.session.select({ kind: 'part', id: 'etcd-3' });
   await expect(inspectorOf(page)).toContainText('cp-3 switched off');
-  await page
-    .getByRole('region', { name: 'Selected: etcd-3' })
-    .getByRole('button', { name: 'Look inside' })
-    .click();
+  await inspectorOf(page).getByRole('button', { name: 'Look inside' }).click();
   const inside = insideViewOf(page);
   await inside.getByRole('radio', { name: 'Details' }).click();
   await expect(inside.getByRole('row', { name: /^etcd-3/ })).toContainText('switched off');
@@ -137,7 +136,7 @@ test('the inspector and the inside view show that an etcd member is off with its
 });
 
 test('the quorum leaves out an etcd member whose links are cut', async () => {
-  const page = await openInSlowMotion();
+  const page = await openPaused();
   await inject(page, { kind: 'cut', a: 'etcd-1', b: 'etcd-3' }, 0);
   await inject(page, { kind: 'cut', a: 'etcd-2', b: 'etcd-3' }, 4_000_000);
   setInside(page.session, { part: 'etcd-1', view: 'details' });

@@ -7,6 +7,7 @@ import { openInSlowMotion } from './support/slow-motion.ts';
 import { runInTerminal } from './support/terminal.ts';
 import { actionCount, advanceBy, goToInstant, hashesAt, nowUs, runAndAdvance } from './support/time.ts';
 
+const WITHOUT_REPLAY = { preferences: { slowMotion: false } };
 const menuOf = (page: TestPage) => page.getByRole('dialog', { name: 'Break the selected item' });
 const faultCount = (page: TestPage) => buttonOf(page, /^\d faults?/);
 
@@ -17,7 +18,7 @@ async function undo(page: TestPage): Promise<void> {
 }
 
 test('a node is switched off from its card, healed from the list of faults, and both are undone', async () => {
-  const page = await openInSlowMotion(1);
+  const page = await openInSlowMotion(1, WITHOUT_REPLAY);
   await runAndAdvance(page, RUN_WEB, 12_000_000);
   expect(phaseOfWeb(page)).toBe('Running');
   const node = nodeOfWeb(page);
@@ -53,19 +54,19 @@ test('a node is switched off from its card, healed from the list of faults, and 
 test('at Story depth, the keyboard reaches a fault for each etcd member', async () => {
   const page = await openInSlowMotion(1);
   await buttonOf(page, 'etcd').press('Enter');
-  const more = page.getByRole('region', { name: /^Selected: etcd-/ }).getByRole('button', { name: 'More …' });
+  const more = buttonOf(page, 'More faults');
   await more.press('Enter');
   for (const member of ['etcd-1', 'etcd-2', 'etcd-3'])
     await expect(menuOf(page).getByRole('menuitem', { name: `Crash ${member}` })).toBeVisible();
   await expect(menuOf(page).getByRole('menuitem').first()).toBeFocused();
   await page.keyboard.press('Escape');
-  await expect(more).toBeFocused();
+  await expect(buttonOf(page, 'etcd')).toBeFocused();
 });
 
-test('Break something lists every fault, and can be searched', async () => {
-  const page = await openInSlowMotion();
+test('Add fault lists every fault, and can be searched', async () => {
+  const page = await openInSlowMotion(undefined, WITHOUT_REPLAY);
   await openTab(page, 'Faults');
-  await page.getByRole('button', { name: 'Break something' }).click();
+  await page.getByRole('button', { name: 'Add fault' }).click();
   const menu = menuOf(page);
   await expect(menu.getByRole('menuitem').first()).toHaveText(/^Power off node-\d/);
   const search = menu.getByRole('searchbox');

@@ -63,7 +63,7 @@ test('a click inspects a message, a Pod, a link or a component', async () => {
   await page.getByRole('button', { name: 'HTTP request from kubectl to load-balancer' }).click();
   await expect(inspector.getByRole('heading', { name: 'Link' })).toBeVisible();
 
-  await buttonOf(page, /^kube-scheduler/).click();
+  await inspectOnScene(page, buttonOf(page, /^kube-scheduler/));
   await inspector.getByText('≈ simplified').click();
   await expect(inspector).toContainText('The real scheduler can also allocate a specific device');
   await expect(inspector.getByRole('link').first()).toHaveAttribute(
@@ -175,13 +175,16 @@ test('the trace is paged, walked with keys and panned', async () => {
   expect(await start()).toBeGreaterThan(before);
 });
 
-test('the requests above the trace are filtered', async () => {
+test('the requests in the Trace tab are filtered', async () => {
   const page = await openWithFirstPod();
   await goToEvent(page, { kind: 'hop', verb: '201', to: 'kubectl' }, 1);
   await page.keyboard.press('3');
+  await page.getByRole('radio', { name: 'Requests' }).click();
   const requests = page.getByRole('region', { name: 'Requests' });
   await requests.getByRole('combobox', { name: 'Wires' }).selectOption('http');
   await requests.getByRole('combobox', { name: 'Verbs' }).selectOption('POST');
-  await expect(requests.getByRole('row', { name: /POST …\/default\/pods.* 201 / })).toHaveCount(1);
+  await expect(
+    requests.getByRole('row', { name: /POST \/api\/v1\/namespaces\/default\/pods.* 201 / }),
+  ).toHaveCount(1);
   await expect(requests.getByRole('row').filter({ hasText: 'MsgApp' })).toHaveCount(0);
 });

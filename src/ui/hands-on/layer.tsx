@@ -52,7 +52,6 @@ export function HandsOnLayer({ viewing: { controls, menu, form }, outcome }: Lay
     },
     [session, menu, controls],
   );
-  if (controls === 'none') return null;
   return (
     <>
       {controls === 'bar' && (form === null ? <SubmitBar /> : <FormBar subject={form.form?.keys[0] ?? ''} />)}

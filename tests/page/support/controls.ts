@@ -20,7 +20,7 @@ export async function chooseInPanelMenu(page: TestPage, name: string): Promise<v
   await page.getByRole('menuitem', { name }).click();
 }
 
-/** A click on a Pod or a node opens its actions, which lead to the inspector. */
+/** A click on a Pod, a node or a component opens its actions, which lead to the inspector. */
 export async function inspectOnScene(page: TestPage, shape: Locator): Promise<void> {
   await shape.click();
   await page.locator('[data-actions-menu]').getByRole('button', { name: 'Details' }).click();

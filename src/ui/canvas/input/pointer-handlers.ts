@@ -1,11 +1,10 @@
 /** Pointer handlers for map elements: select, highlight, fault menu and X-ray. */
 import type { MouseEvent } from 'react';
 import { insideOf, isArchitectureAlone, withInside } from '../../session/canvas.ts';
-import { setInside } from '../../session/change-canvas.ts';
 import { highlightHandlers } from '../../session/highlight.ts';
 import type { Session } from '../../session/session.ts';
 import type { Selection } from '../../session/state.ts';
-import { type CitedTarget, selectOnScene } from './open-menu.ts';
+import { type CitedTarget, lookInside, selectOnScene } from './open-menu.ts';
 
 /** The part whose inside view belongs to a component, a node or an add-on's Pod. */
 function insidePartOf(session: Session, { kind, id }: Selection): string | undefined {
@@ -45,7 +44,7 @@ export function pointerHandlers(
       // The map also has shapes that are not one simulated part, such as all of etcd, and Kibana.
       const isOnMap = isArchitectureAlone(session.state);
       if (part === undefined || (isOnMap && !session.trace.viewStateAt(part, session.playhead.us))) return;
-      setInside(session, { part });
+      lookInside(session, part);
     },
     onContextMenu: (event: MouseEvent) => {
       if (!menu) return;

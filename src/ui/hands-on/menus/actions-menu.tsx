@@ -1,4 +1,4 @@
-/** An object's actions: beside its shape on the scene, or behind a button elsewhere. */
+/** The actions of an object or a component: beside its shape on the scene, or behind a button elsewhere. */
 import { ChevronDown, Info } from 'lucide-react';
 import { Popover as Radix } from 'radix-ui';
 import { type KeyboardEvent, useState } from 'react';
@@ -9,13 +9,17 @@ import { useText } from '../../kit/i18n.ts';
 import { focusItself } from '../../kit/popover.tsx';
 import { isTouchScreen } from '../../kit/use-is-touch.ts';
 import { closeCard } from '../../session/close-card.ts';
-import { useSession, useThrottledAtPlayhead } from '../../session/hooks.ts';
+import { useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
+import { isPresentationLayout } from '../../session/presenting.ts';
+import { usePartNames } from '../../session/use-part-names.ts';
 import { ARROW_KEY_DIRECTIONS } from '../../canvas/input/keyboard.ts';
+import { hasActions } from '../../canvas/input/open-menu.ts';
 import { outcomeNote } from '../preview/outcome.ts';
 import { useOutcome } from '../preview/use-outcome.ts';
 import '../texts.ts';
 import { AppActions } from './app-actions.tsx';
 import { workloadKeyOf } from './app-gestures.ts';
+import { ComponentActions } from './component-actions.tsx';
 import { FormItems } from './form-items.tsx';
 import { PlainItem, type ActionsProps } from './items.tsx';
 import css from './menus.module.css';
@@ -44,7 +48,9 @@ function Content({
   ...placement
 }: ActionsProps & Radix.PopoverContentProps & { readonly outcome: ActionOutcome | null }) {
   const t = useText();
-  const Actions = subject.startsWith('nodes/') ? NodeActions : AppActions;
+  const { nameOf } = usePartNames();
+  const isComponent = !hasActions(subject);
+  const Actions = isComponent ? ComponentActions : subject.startsWith('nodes/') ? NodeActions : AppActions;
   const stalled = useThrottledAtPlayhead((trace, us) => {
     const workload = trace.objectAt(workloadKeyOf(trace, us, subject), us)?.object as KubeObject | undefined;
     return workload?.kind === 'Deployment'
@@ -58,7 +64,9 @@ function Content({
       <Radix.Content
         role="group"
         className={css.menu}
-        aria-label={t('hands.actions.of', { name: subject.split('/').at(-1) ?? '' })}
+        aria-label={t('hands.actions.of', {
+          name: isComponent ? nameOf(subject) : (subject.split('/').at(-1) ?? ''),
+        })}
         data-own-arrows
         data-actions-menu
         sideOffset={6}
@@ -130,9 +138,14 @@ export function SceneMenu({
 }) {
   const t = useText();
   const session = useSession();
+  // In Present, the Evidence panel does not show components.
+  const hasDetails = useSessionState((state) => hasActions(subject) || !isPresentationLayout(state));
   /* It stays where it opened, even if its Pod moves or goes. */
   const [{ shape, side, anchor, padding }] = useState(() => {
-    const shapes = [...root.querySelectorAll<SVGElement>(`[data-subject~="${CSS.escape(subject)}"]`)];
+    const name = CSS.escape(subject);
+    const shapes = [
+      ...root.querySelectorAll<SVGElement>(`[data-subject~="${name}"], [data-focus="part:${name}"]`),
+    ];
     const found = shapes.find((one) => one === document.activeElement) ?? shapes.at(-1) ?? null;
     const [box, { bottom }] = [anchorOf(root, found), root.getBoundingClientRect()];
     /* The command line below the canvas must stay visible. */
@@ -164,7 +177,9 @@ export function SceneMenu({
         }}
       >
         <FormItems subject={subject} />
-        <PlainItem icon={Info} label={t('hands.details')} onClick={() => session.set({ menu: null })} />
+        {hasDetails && (
+          <PlainItem icon={Info} label={t('hands.details')} onClick={() => session.set({ menu: null })} />
+        )}
       </Content>
     </Radix.Root>
   );

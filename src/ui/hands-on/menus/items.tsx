@@ -1,11 +1,13 @@
-import type { LucideIcon } from 'lucide-react';
-import type { ReactNode } from 'react';
-import type { Gesture } from '../../session/state.ts';
+import { type LucideIcon, Zap } from 'lucide-react';
+import type { MouseEvent, ReactNode } from 'react';
+import { useText } from '../../kit/i18n.ts';
+import { useSession } from '../../session/hooks.ts';
+import type { Gesture, Selection } from '../../session/state.ts';
 import { GestureButton } from '../controls/gesture-button.tsx';
 import css from './menus.module.css';
 
 export interface ActionsProps {
-  /** An object key. */
+  /** An object key, or a part's id. */
   readonly subject: string;
   /** Called when an action ends the menu's use. */
   readonly onDone: () => void;
@@ -18,13 +20,35 @@ interface ItemProps {
   readonly label: string;
 }
 
-export function PlainItem({ icon: Icon, label, onClick }: ItemProps & { readonly onClick: () => void }) {
+export function PlainItem({
+  icon: Icon,
+  label,
+  onClick,
+}: ItemProps & { readonly onClick: (event: MouseEvent) => void }) {
   return (
     <button type="button" className={css.item} onClick={onClick}>
       <Icon size={18} aria-hidden />
       {label}
     </button>
   );
+}
+
+/** Replaces the menu with that of all the target's faults. */
+export function MoreFaultsItem({
+  target,
+  onDone,
+}: {
+  readonly target: Selection;
+  readonly onDone: () => void;
+}) {
+  const t = useText();
+  const session = useSession();
+  const open = ({ currentTarget }: MouseEvent) => {
+    const { left, top } = (currentTarget.parentElement ?? currentTarget).getBoundingClientRect();
+    onDone();
+    session.openFaultMenu(target, left, top);
+  };
+  return <PlainItem icon={Zap} label={t('hands.moreFaults')} onClick={open} />;
 }
 
 export function GestureItem({

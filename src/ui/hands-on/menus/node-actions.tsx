@@ -8,7 +8,7 @@ import { useFaults, useObject, useThrottledAtPlayhead } from '../../session/hook
 import { markBox } from '../../shapes/nodes/marks.ts';
 import { BoxView } from '../controls/box-view.tsx';
 import { GestureButton, commandGesture } from '../controls/gesture-button.tsx';
-import { GestureItem, PlainItem, type ActionsProps } from './items.tsx';
+import { GestureItem, MoreFaultsItem, PlainItem, type ActionsProps } from './items.tsx';
 import css from './menus.module.css';
 import { drainGestureAt, markGesture, pairError, powerGesture, removalsOf } from './node-gestures.ts';
 
@@ -124,6 +124,7 @@ export function NodeActions({ subject, onDone, children }: ActionsProps) {
         onRun={onDone}
         isDestructive={!isOff}
       />
+      <MoreFaultsItem target={{ kind: 'object', id: subject }} onDone={onDone} />
     </div>
   );
 }

@@ -36,7 +36,6 @@ export function powerGesture(faults: readonly ActiveFault[], machine: string, t:
         action: { kind: 'heal', fault: active.id },
         comment: t('hands.powerOn.comment', { machine }),
         trigger: 'click',
-        isInstant: true,
       }
     : {
         action: { kind: 'fault', fault: { kind: 'power-off', machine } },

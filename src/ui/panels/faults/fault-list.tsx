@@ -8,6 +8,7 @@ import type { Selection } from '../../session/state.ts';
 import { describeFault } from '../../narration/fault-labels.ts';
 import { usePartNames } from '../../session/use-part-names.ts';
 import css from './faults.module.css';
+import { runFault } from './run-fault.ts';
 
 /** The faults that are on, each with its age and a way to heal it. */
 export function FaultList() {
@@ -53,7 +54,7 @@ function FaultLine({ active, us }: { readonly active: ActiveFault; readonly us: 
       <Button
         size="small"
         aria-label={`${t('fault.heal')}: ${words}`}
-        onClick={() => void session.act({ kind: 'heal', fault: active.id })}
+        onClick={() => void runFault(session, { kind: 'heal', fault: active.id })}
       >
         {t('fault.heal')}
       </Button>

@@ -23,6 +23,7 @@ import { openSecondPane, usesDrawer } from '../../session/open-terminal.ts';
 import type { Session } from '../../session/session.ts';
 import type { FaultGroup, FaultOption } from './fault-option.ts';
 import css from './faults.module.css';
+import { runFault } from './run-fault.ts';
 
 export const FAULT_ICONS: Readonly<Record<FaultOption['kind'], LucideIcon>> = {
   stop: Square,
@@ -53,7 +54,7 @@ export function applyFaultOption(session: Session, option: FaultOption): void {
     return;
   }
   if (option.action.kind === 'fault' && !('hop' in option.action.fault)) showTray(session);
-  void session.act(option.action);
+  void runFault(session, option.action);
 }
 
 /** Shows the fault's impact in the Faults tab. A drawer stays as it is. */

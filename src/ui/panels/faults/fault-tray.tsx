@@ -6,6 +6,7 @@ import { ANY_TARGET } from '../../session/any-target.ts';
 import { FaultImpactCard } from './fault-impact-card.tsx';
 import { FaultList } from './fault-list.tsx';
 import css from './faults.module.css';
+import { runFault } from './run-fault.ts';
 
 /** The faults that are on, what they do, and the way to make and to heal them. */
 export function FaultTray() {
@@ -29,7 +30,12 @@ function ActiveFaults() {
         <h2 className="type-card">{t('fault.title')}</h2>
         <span className={css.count}>{count}</span>
         {count > 0 && (
-          <Button size="small" look="fill" keyName="B" onClick={() => void session.act({ kind: 'heal-all' })}>
+          <Button
+            size="small"
+            look="fill"
+            keyName="B"
+            onClick={() => void runFault(session, { kind: 'heal-all' })}
+          >
             {t('fault.healAll')}
           </Button>
         )}

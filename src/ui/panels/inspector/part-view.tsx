@@ -8,9 +8,8 @@ import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { formatClock, formatDuration } from '../../kit/template.ts';
 import { setInside } from '../../session/change-canvas.ts';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
-import { useIsBesideTerminal } from '../../kit/beside-terminal.ts';
 import { FormButtons } from '../../hands-on/menus/form-items.tsx';
-import { useViewState, useFaults, usePermits, useSession, useSessionState } from '../../session/hooks.ts';
+import { useViewState, useFaults, useSession, useSessionState } from '../../session/hooks.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { activeFaultsOnPart } from '../faults/fault-targets.ts';
 import { describeFault } from '../../narration/fault-labels.ts';
@@ -23,26 +22,28 @@ import { SimplifiedChip } from './simplified.tsx';
 import { usePartNames } from '../../session/use-part-names.ts';
 import { permits } from '../../session/permissions.ts';
 
-/** A part: where it stands, what it waits for, its states and timers, and its latest messages. */
+/** A part: what it is for, where it runs, what it waits for, its states and timers, and its latest messages. */
 export function PartView({ part }: { readonly part: string }) {
   const t = useText();
   const viewState = useViewState(part);
   const kind = useSessionState((state) => state.roster.find((entry) => entry.id === part)?.kind);
+  const purpose = `words.part.${kind}`;
   return (
     <>
       <div className={css.facts}>
+        {t.has(purpose) && <p className={css.purpose}>{t.say({ code: purpose })}</p>}
         {viewState === undefined ? (
           <p className={css.note}>{t('inspector.part.notYet')}</p>
         ) : (
           <PartFacts viewState={viewState} />
         )}
-        <div className={css.buttons}>
-          <FormButtons subject={part} />
-        </div>
         <PartButtons part={part} />
         {kind !== undefined && (
           <Section>
-            <SimplifiedChip part={kind} />
+            <div className={css.buttons}>
+              <FormButtons subject={part} />
+              <SimplifiedChip part={kind} />
+            </div>
           </Section>
         )}
       </div>
@@ -192,9 +193,6 @@ function PartButtons({ part }: { readonly part: string }) {
   const t = useText();
   const session = useSession();
   const machine = useSessionState((state) => sshMachineOf({ kind: 'part', id: part }, state.roster));
-  // Beside the terminal, the inspector's footer has these buttons.
-  const canBreak = usePermits('faults');
-  if (useIsBesideTerminal() && canBreak) return null;
   return (
     <Section>
       <div className={css.buttons}>
