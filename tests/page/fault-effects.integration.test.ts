@@ -18,6 +18,8 @@ const RESTORE_ONE_MEMBER = `ssh cp-1 'sleep 10
   etcdutl snapshot restore x.db --data-dir /var/lib/etcd-new
   sed -i "s#path: /var/lib/etcd#&-new#" /etc/kubernetes/manifests/etcd.yaml'`;
 
+/** With the Slow motion switch on, each fault would start its replay. */
+const openPaused = () => openPaused({ preferences: { slowMotion: false } });
 const trayOf = (page: TestPage) => page.getByRole('group', { name: 'Faults', exact: true });
 const impactOf = (page: TestPage) => page.getByRole('group', { name: 'Fault impact' });
 const inject = (page: TestPage, fault: Fault, inUs: number) =>
@@ -27,8 +29,8 @@ async function breakInTray(page: TestPage, part: string, how: string): Promise<v
   page.session.playhead.pause();
   const before = actionCount(page);
   await openTab(page, 'Faults');
-  await trayOf(page).getByRole('button', { name: 'Break something' }).click();
-  const choice = page.getByRole('group', { name: 'Break something' });
+  await trayOf(page).getByRole('button', { name: 'Add fault' }).click();
+  const choice = page.getByRole('group', { name: 'Add fault' });
   await choice.getByRole('button', { name: part, exact: true }).first().click();
   await choice.getByRole('menuitem', { name: how }).click();
   await page.eventually(() => actionCount(page)).toBe(before + 1);
@@ -126,10 +128,7 @@ test('the inspector and the inside view show that an etcd member is off with its
   await inject(page, { kind: 'power-off', machine: 'cp-3' }, 3_000_000);
   page.session.select({ kind: 'part', id: 'etcd-3' });
   await expect(inspectorOf(page)).toContainText('cp-3 switched off');
-  await page
-    .getByRole('region', { name: 'Selected: etcd-3' })
-    .getByRole('button', { name: 'Look inside' })
-    .click();
+  await inspectorOf(page).getByRole('button', { name: 'Look inside' }).click();
   const inside = insideViewOf(page);
   await inside.getByRole('radio', { name: 'Details' }).click();
   await expect(inside.getByRole('row', { name: /^etcd-3/ })).toContainText('switched off');
