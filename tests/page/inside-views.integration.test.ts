@@ -27,6 +27,22 @@ test('a double click opens the scheduler, and Whole cluster closes it', async ()
   await expect(inside).toHaveCount(0);
 });
 
+test('the scheduler shows a node that is nearly full, and one without power', async () => {
+  const page = await openPage('/?mode=playground');
+  const big =
+    '{"spec":{"containers":[{"name":"a","image":"nginx:1.27","resources":{"requests":{"cpu":"3500m"}}}]}}';
+  await runAndAdvance(page, `kubectl run big --image=nginx:1.27 --overrides='${big}'`, 8_000_000);
+  await runAndAdvance(page, RUN_WEB, 8_000_000);
+  await performAndAdvance(
+    page,
+    { kind: 'fault', fault: { kind: 'power-off', machine: 'node-3' } },
+    1_000_000,
+  );
+  setInside(page.session, { part: 'kube-scheduler/cp-1' });
+  await expect(pictureOf(page, 'placement')).toContainText(/0\.\d CPUs? free/);
+  await expect(pictureOf(page, 'placement')).toContainText(/node-3\s*no power/);
+});
+
 test('the scene beside an inside view shows messages, and leads to other components', async () => {
   const page = await openWithFirstPod();
   await goToEvent(page, { kind: 'hop', verb: '201', to: 'kubectl' }, 0.5);

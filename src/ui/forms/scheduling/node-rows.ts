@@ -261,7 +261,7 @@ export const needsFoot = ({ labels, candidate, idle }: NodeRow): boolean =>
   labels.length > 0 || candidate !== undefined || idle !== '';
 
 export function nodeRowBox(node: NodeRow, style: RowStyle): Box {
-  const { name, taints, labels, free, candidate } = node;
+  const { name, taints, labels, free, candidate, fault } = node;
   const { scale, hasFoot } = style;
   const { subject, label, gap, padding } = scale;
   const width = style.width - 2 * padding;
@@ -269,7 +269,9 @@ export function nodeRowBox(node: NodeRow, style: RowStyle): Box {
   const foot = Math.max(line, style.verdicts?.plugins.length ? subject * 1.65 : 0);
   const taken = line + gap * 2.5 + (hasFoot ? foot + gap / 2 : gap / 2);
   const height = clamp(style.height - taken, 46, Math.max(80, subject * 4));
-  const title = nodeTitle(name, subject);
+  const isBroken = fault !== '';
+  const heading = nodeTitle(name, subject);
+  const title = isBroken ? row({ gap }, heading, bold(fault, label, TONES.bad)) : heading;
   const barriers = {
     ...taintsBox(node, label, width - title.width - 2 * gap),
     id: `taints:${name}`,
@@ -278,10 +280,13 @@ export function nodeRowBox(node: NodeRow, style: RowStyle): Box {
   const amount = word(free, label, 'var(--t2)');
   const tags = { ...marksBox(labels, label, width * 0.5), id: labelsId(name) };
   const tagsWidth = labels.length > 0 ? tags.width + 12 : 0;
-  const isChosen = candidate?.isChosen === true;
+  const isChosen = candidate?.isChosen === true && !isBroken;
   return column(
     {
-      ...nodeShape(name, { outline: isChosen ? 'var(--now)' : node.isSubject === true && 'var(--barrier)' }),
+      ...nodeShape(name, {
+        isBroken,
+        outline: isChosen ? 'var(--now)' : node.isSubject === true && 'var(--barrier)',
+      }),
       evidence: node.evidence,
       grow: 1,
       width: style.width,
@@ -289,7 +294,7 @@ export function nodeRowBox(node: NodeRow, style: RowStyle): Box {
       gap: gap / 2,
       padding: [gap, padding],
       target: {
-        ...nodeTarget(name, ...taints.map(({ text }) => text), free, candidate?.verdict.text),
+        ...nodeTarget(name, fault, ...taints.map(({ text }) => text), free, candidate?.verdict.text),
         card: cardOfNode(name),
       },
     },

@@ -18,6 +18,7 @@ export const PLACEMENT_OPTIONS = [
   'with:verdicts',
   'with:controllers',
   'with:share',
+  'with:state',
 ] as const;
 
 export type Reading = FormReading<(typeof PLACEMENT_OPTIONS)[number]>;

@@ -4,6 +4,7 @@ import { matchesRequiredNodeAffinity } from '../../../kube/pods/node-selector.ts
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { nodeStateAt } from '../../cluster-model/nodes/node-state.ts';
 import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import { inferred, stored, type Cited } from '../../../protocol/evidence.ts';
 import type { PreemptionResult } from '../../../protocol/view-state.ts';
@@ -36,6 +37,8 @@ export interface NodeRow extends Cited {
   /** The step points at it. */
   readonly isSubject?: boolean;
   readonly name: string;
+  /** What is wrong with it. Empty without `with:state`. */
+  readonly fault: string;
   readonly allocatableInMilliCpu: number;
   /** Its free CPU, or the Pods that are left out. */
   readonly free: string;
@@ -199,12 +202,21 @@ function freeOn({ allocatable, pods }: SceneNode, reading: Reading): string {
   return length > 0 ? `${amount} · ${t('scene.withoutRequest')} ${length}` : amount;
 }
 
+function stateOf(name: string, reading: Reading): { readonly fault: string; readonly isOff: boolean } {
+  const { t, trace, us, topology } = reading;
+  const machine = reading.has('with:state') && topology.machines.find((one) => one.name === name);
+  return machine ? nodeStateAt(t, trace, us, machine) : { fault: '', isOff: false };
+}
+
 function rowOf(node: SceneNode, placement: Placement): NodeRow {
   const { reading, trackInMilliCpu, ownPods } = placement;
   const { name, object, allocatable, pods } = node;
   const own = new Set(ownPods.map(podKeyOf));
   const gone = reading.has('hide:deleted') ? undefined : goneFrom(name, reading);
-  const candidate = candidateOf(name, placement);
+  const { fault, isOff } = stateOf(name, reading);
+  const tried = candidateOf(name, placement);
+  // An earlier "Fits" would make a dead node look healthy.
+  const candidate = isOff && tried?.verdict.tone === 'good' && !tried.isChosen ? undefined : tried;
   const relevant = pods.filter(({ key, isSystem, requests }) =>
     trackInMilliCpu > 0 ? requests.milliCpu : !isSystem || own.has(key),
   );
@@ -216,6 +228,7 @@ function rowOf(node: SceneNode, placement: Placement): NodeRow {
   const count = relevant.length - shown.length;
   return {
     name,
+    fault,
     evidence: stored(`nodes/${name}`, object),
     candidate,
     ...marksOn(node, placement),
@@ -226,7 +239,7 @@ function rowOf(node: SceneNode, placement: Placement): NodeRow {
         : count > 0
           ? reading.t('form.placement.elsewhere', { count })
           : '',
-    pods: shown.map((pod) => tileOf(pod.object, placement)),
+    pods: shown.map((pod) => ({ ...tileOf(pod.object, placement), ...(isOff && { state: 'off' }) })),
     gone: gone && !scenePodOf(gone).isSystem ? tileOf(gone, placement) : undefined,
     ghost: ghostOn(node, candidate, placement),
     barrier: object.spec.unschedulable ? 'rope' : hardTaintsOf(object).length > 0 ? 'fence' : undefined,

@@ -22,6 +22,11 @@ import { nodeRuleOf, templateSpecOf, toleratedKeyOf } from './rules.ts';
 /** Width means CPU only if a request of the subject, or else of any Pod, is at least this share of the largest node. */
 const CPU_SHARE_MIN = 0.12;
 
+/** Whether the user's Pods request at least half of its CPU. */
+const isBusy = ({ pods, allocatable }: SceneNode): boolean =>
+  pods.reduce((sum, { isSystem, requests }) => sum + (isSystem ? 0 : requests.milliCpu), 0) >=
+  allocatable.milliCpu / 2;
+
 export interface Placement<Own = Reading> {
   readonly reading: Own;
   readonly nodes: readonly SceneNode[];
@@ -173,6 +178,9 @@ export function readPlacement(reading: Reading): Placement {
   const nodes = nodesAt(trace, us, []);
   const { milliCpu } = largestOf(nodes);
   const measured = ownPods.length > 0 ? ownPods.map(scenePodOf) : pods;
+  const isByCpu =
+    measured.some(({ requests }) => requests.milliCpu >= milliCpu * CPU_SHARE_MIN) ||
+    (reading.has('with:state') && nodes.some(isBusy));
   const followed = pod ?? ownPods.find((one) => !one.spec.nodeName);
   const priorities = [...new Set(pods.map((one) => one.object.spec.priority ?? 0))].sort((a, b) => a - b);
   return {
@@ -184,9 +192,7 @@ export function readPlacement(reading: Reading): Placement {
     followed,
     ...decisionOf(reading, followed),
     waiting: pods.map((one) => one.object).filter((one) => !one.spec.nodeName && isPodActive(one)),
-    trackInMilliCpu: measured.some(({ requests }) => requests.milliCpu >= milliCpu * CPU_SHARE_MIN)
-      ? milliCpu
-      : 0,
+    trackInMilliCpu: isByCpu ? milliCpu : 0,
     priorities: priorities.some((one) => one !== 0) ? priorities : [],
   };
 }

@@ -49,7 +49,7 @@ export function SchedulerXray({ part }: { readonly part: string }) {
       <InScene
         pictures={
           view === 'placement' && decision
-            ? [showForm('placement', `pods/${decision.pod}`, { flags: ['with:verdicts'] })]
+            ? [showForm('placement', `pods/${decision.pod}`, { flags: ['with:verdicts', 'with:state'] })]
             : []
         }
       >

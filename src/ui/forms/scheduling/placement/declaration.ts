@@ -5,7 +5,7 @@ export const declaration = declareForm({
   name: 'placement',
   place: 'kube-scheduler',
   summary:
-    "Up to three nodes as CPU tracks, with taints, labels, zones and the scheduler's verdicts. `with:mark` draws a line at that percentage of each track.",
+    "Up to three nodes as CPU tracks, with taints, labels, zones and the scheduler's verdicts. `with:mark` draws a line at that percentage of each track. `with:state` shows how full the nodes are, whatever the subject requests, and which are down.",
   appliesTo: ['pods/*', '*.apps/*', '*.batch/*', 'nodes', 'nodes/*'],
   alsoDraws: 'Pods, nodes, `kube-scheduler`',
   options: [
