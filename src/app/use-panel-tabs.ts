@@ -1,7 +1,6 @@
 /** Which tabs the panels offer, and which ones are in front. */
 import { useEffect } from 'react';
 import { useAtPlayhead, useFaults, useSession, useSessionState } from '../ui/session/hooks.ts';
-import { openPanel } from '../ui/session/open-terminal.ts';
 import { type BottomTab, isClusterPending } from '../ui/session/state.ts';
 import { forwardedPortsAt } from '../ui/trace/traffic/forwarded-ports.ts';
 import { addonPanels } from '../ui/widgets/addon-registry.ts';

@@ -19,7 +19,7 @@ const RESTORE_ONE_MEMBER = `ssh cp-1 'sleep 10
   sed -i "s#path: /var/lib/etcd#&-new#" /etc/kubernetes/manifests/etcd.yaml'`;
 
 /** With the Slow motion switch on, each fault would start its replay. */
-const openPaused = () => openPaused({ preferences: { slowMotion: false } });
+const openCluster = () => openPaused({ preferences: { slowMotion: false } });
 const trayOf = (page: TestPage) => page.getByRole('group', { name: 'Faults', exact: true });
 const impactOf = (page: TestPage) => page.getByRole('group', { name: 'Fault impact' });
 const inject = (page: TestPage, fault: Fault, inUs: number) =>
@@ -47,7 +47,7 @@ async function healInTray(page: TestPage, fault: string): Promise<void> {
 }
 
 test('a Pod stays Pending while the scheduler is stopped, and runs once it is healed', async () => {
-  const page = await openPaused();
+  const page = await openCluster();
   await buttonOf(page, /^kube-scheduler/).click({ button: 'right' });
   const menu = page.getByRole('dialog', { name: 'Break the selected item' });
   await menu.getByRole('menuitem', { name: 'Stop kube-scheduler' }).click();
@@ -72,7 +72,7 @@ test('a Pod stays Pending while the scheduler is stopped, and runs once it is he
 });
 
 test('writes commit with one etcd member isolated, and wait with two', async () => {
-  const page = await openPaused();
+  const page = await openCluster();
   // Not etcd-3: kubectl's next connection goes to the API server that uses it, and that write would time out.
   await breakInTray(page, 'etcd-2', 'Isolate etcd-2');
   await expect(trayOf(page)).toContainText('etcd-2 isolated');
@@ -95,7 +95,7 @@ test('writes commit with one etcd member isolated, and wait with two', async () 
 });
 
 test('kubectl works without one API server, but not without the load balancer', async () => {
-  const page = await openPaused();
+  const page = await openCluster();
   await runAndAdvance(page, RUN_WEB, 8_000_000);
   await breakInTray(page, 'kube-apiserver cp-1', 'Crash kube-apiserver cp-1');
   await advanceBy(page, 1_000_000);
@@ -110,7 +110,7 @@ test('kubectl works without one API server, but not without the load balancer', 
 });
 
 test('a Pod is bound but does not start until its kubelet is healed', async () => {
-  const page = await openPaused();
+  const page = await openCluster();
   for (const node of ['node-1', 'node-2', 'node-3'])
     await breakInTray(page, `kubelet ${node}`, `Crash kubelet ${node}`);
   await expect(trayOf(page)).toContainText('kubelet node-3 crashed');
@@ -124,7 +124,7 @@ test('a Pod is bound but does not start until its kubelet is healed', async () =
 });
 
 test('the inspector and the inside view show that an etcd member is off with its machine', async () => {
-  const page = await openPaused();
+  const page = await openCluster();
   await inject(page, { kind: 'power-off', machine: 'cp-3' }, 3_000_000);
   page.session.select({ kind: 'part', id: 'etcd-3' });
   await expect(inspectorOf(page)).toContainText('cp-3 switched off');
@@ -136,7 +136,7 @@ test('the inspector and the inside view show that an etcd member is off with its
 });
 
 test('the quorum leaves out an etcd member whose links are cut', async () => {
-  const page = await openPaused();
+  const page = await openCluster();
   await inject(page, { kind: 'cut', a: 'etcd-1', b: 'etcd-3' }, 0);
   await inject(page, { kind: 'cut', a: 'etcd-2', b: 'etcd-3' }, 4_000_000);
   setInside(page.session, { part: 'etcd-1', view: 'details' });

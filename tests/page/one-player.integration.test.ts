@@ -82,7 +82,7 @@ test.for(Array.from({ length: SEEDS }, (_, i) => FIRST_SEED + i))(
   'seed %i: every Next moves, shows its own chapter, and leads to Live without a branch',
   { timeout: TIMEOUT_IN_MS },
   async (seed) => {
-    const random = new WordStream(streamSeed(seed, 'one player'));
+    const random = new WordStream(new Int32Array(streamSeed(seed, 'one player')), 0);
     const { page, teacher } = await openPlayground(random.next() < 0.5);
     if (random.next() < 0.5) await teacher.togglePresent();
     for (let count = 0; count < MOVES; count += 1) await makeMove(teacher, random);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { FIRST_POD, FIRST_POD_KEY } from '../../src/ui/scene/first-pod.ts';
 import { openOnCanvas, setInside } from '../../src/ui/session/change-canvas.ts';
 import type { TestPage } from './driver/test-page.ts';
-import { changeWorld, inspectOnScene } from './support/controls.ts';
+import { changeWorld } from './support/controls.ts';
 import { buttonOf, insideViewOf } from './support/regions.ts';
 import { openPaused } from './support/paused.ts';
 import { actionCount, goToInstant, goToStoryStep, runAndAdvance } from './support/time.ts';
@@ -61,7 +61,7 @@ test('the scene checks a guess, and What if asks the scheduler again', async () 
   expect(actionCount(page), 'What if does not change the cluster').toBe(2);
 
   await scene.getByRole('button', { name: 'Whole cluster' }).click();
-  await inspectOnScene(page, page.locator('[data-pod="web"]').getByRole('button'));
+  await page.locator('[data-pod="web"]').getByRole('button').click();
   await page.getByRole('button', { name: 'Follow this Pod' }).click();
   await expect(scene).toHaveAttribute('data-motion', 'submit');
 });

@@ -22,7 +22,7 @@ import { hasStepId } from '../../../src/lessons/format/step-ids.ts';
 import { fastForwardLesson } from '../../../src/ui/lesson-state/fast-forward.ts';
 import { Loader } from '../../../src/ui/session/places/loader.ts';
 import { ENTRANCES, type PreparedRun, runNameOf } from '../../../src/ui/session/prepared.ts';
-import { whenEngineIdle } from '../../../src/ui/session/run-action-at.ts';
+import { whenEngineIdle } from '../../../src/ui/session/engine-idle.ts';
 import type { EnginePort } from '../../../src/ui/session/engine-port.ts';
 import type { Session } from '../../../src/ui/session/session.ts';
 import { lessonFolders, readLessonFolder } from '../lesson-files.ts';

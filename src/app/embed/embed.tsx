@@ -4,13 +4,14 @@ import { preloadClusterPicture } from '../../ui/scene/cluster-picture.tsx';
 import { EmbedBar } from './embed-bar.tsx';
 import './texts.ts';
 import { openEmbedContent } from './open-embed-content.ts';
-import { resolveEmbedContent } from './embed-content.ts';
+import { type EmbedContent, resolveEmbedContent } from './embed-content.ts';
 import { EmbedMap } from './embed-map.tsx';
 import { applySettings, connectToParent, renderEmbed } from './embed-page.tsx';
 import { SessionProvider } from '../../ui/session/hooks.ts';
 import { memoryJournal } from '../../ui/storage/journal.ts';
 import { isRunLink } from '../../ui/storage/link/run-query.ts';
 import type { EnginePort } from '../../ui/session/engine-port.ts';
+import type { Place } from '../../ui/session/place.ts';
 import type { PreparedRun } from '../../ui/session/prepared.ts';
 import type { SharedMoment } from '../../ui/storage/shared-moment.ts';
 import { whenReady } from '../../ui/session/when-ready.ts';
@@ -33,11 +34,9 @@ export async function bootEmbedded(engine: EnginePort): Promise<void> {
   // The scene supplies the steps, which the host may ask for as soon as the frame is ready.
   if (moment?.view.inside) await loadPodScene().catch(() => undefined);
   await picture;
-  const hasOwnSteps = lesson !== null || moment?.replay !== undefined || Boolean(moment?.view.inside);
   const session = makeSession(engine, {
     journal: memoryJournal(),
-    // Any other run is played as in the Playground.
-    settings: { ...settings, ...(!hasOwnSteps && { place: { kind: 'playground' } }) },
+    settings: { ...settings, place: placeOf(shown) },
     // Published embeds refer to steps of the first Pod's story in this cluster.
     preset: lesson?.world ?? 'ha',
   });
@@ -60,6 +59,12 @@ export async function bootEmbedded(engine: EnginePort): Promise<void> {
     void handOverPoster(session, () => session.player.step(1));
   });
   connectToParent(session);
+}
+
+/** A run without steps of its own is played as in the Playground. */
+function placeOf({ lesson, moment }: EmbedContent): Place {
+  const hasOwnSteps = lesson !== null || moment?.replay !== undefined || Boolean(moment?.view.inside);
+  return { kind: hasOwnSteps ? 'standalone' : 'playground' };
 }
 
 const momentOf = ({ steps, preset, seed, atUs }: PreparedRun): SharedMoment => ({

@@ -10,7 +10,7 @@ import type { SharedMoment } from '../../ui/storage/shared-moment.ts';
 import { goToStep } from '../steps/go-to-step.ts';
 import type { EmbedContent } from './embed-content.ts';
 import { openDepth } from '../../ui/session/show-evidence.ts';
-import { openSharedStory } from '../share/open-story.ts';
+import { openSharedStory } from '../steps/open-story.ts';
 import { openFirstPod } from './first-pod.ts';
 
 /**

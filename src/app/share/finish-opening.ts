@@ -5,7 +5,7 @@ import type { Session } from '../../ui/session/session.ts';
 import { openDepth } from '../../ui/session/show-evidence.ts';
 import { guestIdOf } from '../../ui/storage/guest-session.ts';
 import type { SharedMoment } from '../../ui/storage/shared-moment.ts';
-import { openSharedStory } from './open-story.ts';
+import { openSharedStory } from '../steps/open-story.ts';
 
 /** Once a moment's run has been computed, compares it with the sender's and opens its code and its replay. */
 export async function finishOpening(session: Session, moment: SharedMoment): Promise<void> {

@@ -77,7 +77,7 @@ test('closing the decision returns a Live cluster to now', async () => {
   openDecision(session, POD);
   expect(session.playhead.isInPast).toBe(true);
   closeOnCanvas(session, 'decision');
-  expect([session.state.pace, Math.floor(session.playhead.us)]).toEqual(['live', nowUs]);
+  expect([session.state.isLive, Math.floor(session.playhead.us)]).toEqual([true, nowUs]);
 });
 
 test('Back to Live closes the decision', async () => {

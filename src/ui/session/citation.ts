@@ -57,11 +57,6 @@ export function isPanelInFront({ state: { selection, replay, menu } }: Session):
   return replay !== null || clickedCitationOf(selection) !== undefined;
 }
 
-/** Next gives the picture its room back, unless the selection is pinned. */
-export function closeForNext(session: Session): void {
-  if (session.state.selection !== null && !session.state.pinned) session.select(null);
-}
-
 /** The selection, unless it is evidence that nothing can happen to. */
 export const faultTargetOf = ({ selection }: SessionState): Selection | null =>
   selection?.kind === 'evidence' ? null : selection;

@@ -1,10 +1,10 @@
 /** Brings a dropped span of the trace back, for a lesson that is resumed or for an export. */
 import { LIMITS } from '../../base/limits.ts';
-import type { Session } from './session.ts';
+import type { PlayerHost } from './player-host.ts';
 
 const STRIDE_IN_US = 5_000_000;
 
-function openAt(session: Session, atUs: number): Promise<void> {
+function openAt(session: PlayerHost, atUs: number): Promise<void> {
   return new Promise((resolve) => {
     session.ask({ kind: 'open-at', atUs }, (update) => {
       const isOver = update.kind === 'started' || (update.kind === 'trace' && update.openedAtUs === atUs);
@@ -19,7 +19,7 @@ function openAt(session: Session, atUs: number): Promise<void> {
  * everything up to the playhead.
  */
 export async function loadTrace(
-  session: Session,
+  session: PlayerHost,
   { fromUs, toUs } = { fromUs: 0, toUs: Math.floor(session.playhead.us) },
   signal?: AbortSignal,
 ): Promise<void> {

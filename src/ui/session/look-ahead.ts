@@ -1,5 +1,5 @@
 /** Has the engine compute ahead of the playhead until something is found in the trace. */
-import type { Session } from './session.ts';
+import type { PlayerHost } from './player-host.ts';
 
 const FIRST_SPAN_IN_US = 1_000_000;
 /** Short runs keep the engine responsive, and little is wasted when the user acts. */
@@ -12,7 +12,7 @@ const EVENTS_AHEAD_MAX = 100_000;
  * Resolves to false if the engine has failed. `waitForFrontier` is not used, because after an action it would
  * compute all the way to its target again, and delay the command's output.
  */
-function runOnce(session: Session, untilUs: number): Promise<boolean> {
+function runOnce(session: PlayerHost, untilUs: number): Promise<boolean> {
   return new Promise((resolve) => {
     const id = session.ask({ kind: 'run', untilUs, eventsMax: EVENTS_PER_RUN }, (update) => {
       const isOwn = 'id' in update && update.id === id;
@@ -27,7 +27,11 @@ function runOnce(session: Session, untilUs: number): Promise<boolean> {
  * Resolves when `isDone` holds, or the trace reaches `untilUs` or its size limit. The result is false if an
  * action, an undo or a branch switch has changed the future in the meantime.
  */
-export async function lookAhead(session: Session, untilUs: number, isDone: () => boolean): Promise<boolean> {
+export async function lookAhead(
+  session: PlayerHost,
+  untilUs: number,
+  isDone: () => boolean,
+): Promise<boolean> {
   const { trace, playhead } = session;
   const { cuts } = trace;
   const isValid = () => trace.cuts === cuts && !playhead.isActing;

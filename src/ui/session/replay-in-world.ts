@@ -4,7 +4,8 @@ import type { Action, JournalEntry } from '../../protocol/action.ts';
 import { openPreset } from './places/open-cluster.ts';
 import type { Session } from './session.ts';
 import { withAddOnOf } from '../storage/worlds.ts';
-import { runningCommandsAt, skipToResult } from './skip.ts';
+import { skipToResult } from './skip.ts';
+import { runningCommandsAt } from '../trace/terminal-commands.ts';
 
 /** What makes or changes objects. */
 const MAKES = /^(?:kubectl )?(?:create|apply|run|expose|scale|label|annotate|set|patch)\b/;

@@ -1,17 +1,8 @@
 /** Runs an action at a given time with playback paused, so that the result is the same everywhere. */
 import type { Action } from '../../protocol/action.ts';
+import { whenEngineIdle } from './engine-idle.ts';
 import { runDirectly, type RunStep } from './places/loader.ts';
 import type { Session } from './session.ts';
-
-/** Resolves when the engine has responded to everything that was sent before. */
-export function whenEngineIdle(session: Session): Promise<void> {
-  return new Promise((done) => {
-    session.ask({ kind: 'get-object', key: '', atUs: 0 }, (update) => {
-      if (update.kind === 'object') done();
-      return update.kind === 'object';
-    });
-  });
-}
 
 /** Leaves the playhead paused at `us`. */
 export async function runActionAt(

@@ -5,7 +5,6 @@ import type { SessionSaver } from '../storage/session-saver.ts';
 import type { Clusters } from '../trace/clusters/clusters.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import type { EngineConnection } from './engine-connection.ts';
-import type { Player } from './player/player.ts';
 import type { SessionOptions } from './session-options.ts';
 import type { SessionStore } from './state.ts';
 
@@ -18,7 +17,7 @@ interface SessionCore {
   readonly beside: TraceWindow;
   readonly clusters: Clusters;
   readonly playhead: Playhead;
-  readonly player: Player;
+  readonly player: { readonly nowUs: number; beforeAction(): void; reset(): void };
   readonly positions: BranchPositions;
   /** Null in a view that borrows its playhead. */
   readonly detailLoader: TrafficDetailLoader | null;

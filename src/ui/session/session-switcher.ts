@@ -26,7 +26,6 @@ import type { PreparedRun } from './prepared.ts';
 import type { Core } from './session-core.ts';
 import { freshWorldState } from './state.ts';
 import type { WorldLifecycle } from './world-lifecycle.ts';
-import { permits } from './permissions.ts';
 
 interface Deps
   extends Core<

@@ -1,7 +1,6 @@
 /** Skips to the result of a command that is still running. */
 import type { LogEvent } from '../../protocol/trace.ts';
-import { commandsIn, runningPrompt, type TerminalCommand } from '../trace/terminal-commands.ts';
-import type { TraceWindow } from '../trace/trace-window.ts';
+import { commandsIn, runningCommandsAt, type TerminalCommand } from '../trace/terminal-commands.ts';
 import { nothingFoundBanner } from './banners.ts';
 import { lookAhead } from './look-ahead.ts';
 import type { Session } from './session.ts';
@@ -10,13 +9,6 @@ import type { Session } from './session.ts';
 const EXIT_WITHIN_IN_US = 60_000_000;
 /** Longer than any timeout in the cluster. The longest is a rollout's progress deadline of ten minutes. */
 const WAIT_MAX_IN_US = 660_000_000;
-
-/** The prompts of the commands that are running at `us`, in any terminal, oldest first. */
-export function runningCommandsAt(trace: TraceWindow, us: number): readonly LogEvent[] {
-  // Containers are log sources too, and their names are object keys.
-  const terminals = trace.logSources().filter((source) => !source.includes('/'));
-  return terminals.flatMap((source) => runningPrompt(trace, source, us) ?? []).sort((a, b) => a.id - b.id);
-}
 
 /** The command as far as it is computed. */
 function commandOf({ wholeTrace }: Session, prompt: LogEvent): TerminalCommand | undefined {

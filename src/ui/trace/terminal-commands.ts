@@ -39,3 +39,10 @@ export function runningPrompt(trace: TraceWindow, terminal: string, us: number):
   const last = trace.logsOf(terminal, us).findLast(({ stream }) => stream === 'prompt' || stream === 'exit');
   return last?.stream === 'prompt' ? last : null;
 }
+
+/** The prompts of the commands that are running at `us`, in any terminal, oldest first. */
+export function runningCommandsAt(trace: TraceWindow, us: number): readonly LogEvent[] {
+  // Containers are log sources too, and their names are object keys.
+  const terminals = trace.logSources().filter((source) => !source.includes('/'));
+  return terminals.flatMap((source) => runningPrompt(trace, source, us) ?? []).sort((a, b) => a.id - b.id);
+}

@@ -1,10 +1,9 @@
 import { Route, Scale } from 'lucide-react';
 import { Button } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
-import { schedulingCyclesOf } from '../narration/decision/cycles.ts';
-import { useAtPlayhead, useSession, useSessionState } from '../session/hooks.ts';
+import { useSession } from '../session/hooks.ts';
 import { followPod, openDecision } from '../session/open-decision.ts';
-import { isLivePlace } from '../session/place.ts';
+import { useHasPath } from './use-has-path.ts';
 
 interface DecisionButtonProps {
   readonly pod: string;
@@ -13,18 +12,11 @@ interface DecisionButtonProps {
   readonly isAtDecision?: boolean;
 }
 
-/** Plays a Pod's whole path. There is no button until the scheduler has seen the Pod. */
+/** Plays a Pod's whole path. */
 export function DecisionButton({ pod, size, isAtDecision = false }: DecisionButtonProps) {
   const t = useText();
   const session = useSession();
-  const isFree = useSessionState(({ place, compare }) => isLivePlace(place) && compare === null);
-  const firstUs = useAtPlayhead((trace, us) => {
-    const startUs = pod.startsWith('pods/')
-      ? schedulingCyclesOf(trace, pod)[0]?.decision.startedAtUs
-      : undefined;
-    return startUs !== undefined && startUs <= us ? startUs : -1;
-  });
-  if (!isFree || firstUs < 0) return null;
+  if (!useHasPath(pod)) return null;
   return (
     <Button
       size={size}

@@ -3,6 +3,7 @@ import {
   Bug,
   CircleArrowUp,
   Network,
+  Route,
   Square,
   Trash2,
   Undo2,
@@ -15,10 +16,12 @@ import type { KubeObject } from '../../../kube/json/value.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useObject, useSession, useThrottledAtPlayhead } from '../../session/hooks.ts';
+import { followPod } from '../../session/open-decision.ts';
+import { useHasPath } from '../../widgets/use-has-path.ts';
 import { useAppColours } from '../../widgets/objects/app-colour.ts';
 import { appStyle } from '../controls/box-view.tsx';
 import { appGesturesAt, deleteGesture, replicasOf, workloadKeyOf, type AppAction } from './app-gestures.ts';
-import { GestureItem, type ActionsProps } from './items.tsx';
+import { GestureItem, PlainItem, type ActionsProps } from './items.tsx';
 import css from './menus.module.css';
 import { Replicas } from './replicas.tsx';
 
@@ -42,6 +45,11 @@ export function AppActions({ subject, onDone, children }: ActionsProps) {
     workload ? appGesturesAt(trace, us, workload, t) : {},
   );
   const colours = useAppColours();
+  const hasPath = useHasPath(subject);
+  const follow = () => {
+    onDone();
+    followPod(session, subject);
+  };
   if (workload === undefined) return <p className={css.note}>{t('hands.gone')}</p>;
   const [replicas, colour] = [replicasOf(workload), colours(appOf(workload))];
   return (
@@ -62,6 +70,7 @@ export function AppActions({ subject, onDone, children }: ActionsProps) {
           onRun={onDone}
         />
       ))}
+      {hasPath && <PlainItem icon={Route} label={t('decision.follow')} onClick={follow} />}
       {children}
       <hr />
       {own?.kind === 'Pod' && (

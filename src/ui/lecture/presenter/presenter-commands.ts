@@ -20,7 +20,7 @@ import {
   X,
 } from 'lucide-react';
 import { isComponent } from '../../session/inspection.ts';
-import { closeForNext, isPanelInFront } from '../../session/citation.ts';
+import { isPanelInFront } from '../../session/citation.ts';
 import { stepArchitecture } from '../../architecture/stepping.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import { findOverlay, isArchitectureAlone } from '../../session/canvas.ts';
@@ -71,7 +71,7 @@ function moveStep(controller: PresenterController, direction: 1 | -1): void {
 function step(controller: PresenterController, direction: 1 | -1): void {
   const { session } = controller;
   controller.store.setState({ hasTools: false });
-  if (direction === 1) closeForNext(session);
+  if (direction === 1) session.player.closePanel();
   // A replay moves through the past of the lesson, whose questions must stay as they are.
   if (session.playhead.isReplaying || session.state.player.status === 'scene')
     return session.player.step(direction);

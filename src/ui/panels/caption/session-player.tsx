@@ -114,6 +114,10 @@ const startNextLesson = async (session: Session, lesson: string): Promise<boolea
 const continueInPlayground = async (session: Session): Promise<void> =>
   (await import('../../lesson-state/lesson-lifecycle.ts')).tryLessonByHand(session);
 
+/** A wait may end by itself. */
+const isOver = ({ storySteps }: Session, step: StoryStep | undefined): boolean =>
+  step?.ending !== undefined && step.ending !== 'waits' && (storySteps.at(-1)?.atUs ?? 0) <= step.atUs;
+
 function Buttons({ look, opening, step }: PartProps) {
   const t = useText();
   const session = useSession();
@@ -129,12 +133,7 @@ function Buttons({ look, opening, step }: PartProps) {
       <StepButtons isAlone instead={{ icon: Play, 'aria-busy': isWaiting, onClick: onStart, children }} />
     );
   }
-  // A wait may end by itself.
-  const isOver =
-    step?.ending !== undefined &&
-    step.ending !== 'waits' &&
-    (session.storySteps.at(-1)?.atUs ?? 0) <= step.atUs;
-  if (!isLesson || !isOver) return <StepButtons />;
+  if (!isLesson || !isOver(session, step)) return <StepButtons />;
   if (lesson !== null && endsCourse(lesson))
     return (
       <StepButtons

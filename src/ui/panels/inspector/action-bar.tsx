@@ -20,7 +20,6 @@ import { hasActions } from '../../canvas/input/open-menu.ts';
 import { WhyPendingButton } from '../../hands-on/pending/why-pending-button.tsx';
 import { setInside } from '../../session/change-canvas.ts';
 import { useAtPlayhead, useSession, usePermits } from '../../session/hooks.ts';
-import { DecisionButton } from '../../widgets/decision-button.tsx';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { runInTerminal } from '../../widgets/kubectl/run-in-terminal.ts';
 import { editObject } from '../../widgets/terminal-input/kubectl-edit.ts';
@@ -86,7 +85,6 @@ export function ActionBar({ id, object }: ObjectProps) {
       )}
       {!hasActions(id) && <FormButtons subject={id} />}
       <WhyPendingButton pod={id} />
-      <DecisionButton pod={id} size="small" />
       {actions.map(({ id: action, line, title, run }) => (
         <Tooltip key={action} text={line} isCode>
           <Button size="small" icon={ICONS[action]} onClick={run}>

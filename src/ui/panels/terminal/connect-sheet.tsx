@@ -5,7 +5,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
 import { formatClock } from '../../kit/template.ts';
-import { usePermits, useSession, useSessionState } from '../../session/hooks.ts';
+import { usePermits, useSession } from '../../session/hooks.ts';
 import { type ExternalCommand, terminalStore } from '../../session/kubectl-bridge/terminal-state.ts';
 import '../../session/kubectl-bridge/texts.ts';
 import { permits } from '../../session/permissions.ts';

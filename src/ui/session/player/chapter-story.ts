@@ -3,7 +3,7 @@ import type { NoteEvent } from '../../../protocol/trace.ts';
 import { type Translate, translatorFor } from '../../kit/i18n.ts';
 import { readingSeconds, type StorySource, type StoryStep } from '../../narration/story-step.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import type { Session } from '../session.ts';
+import type { PlayerHost } from '../player-host.ts';
 import type { Chapter } from './chapters.ts';
 
 export interface StoryReader {
@@ -18,14 +18,14 @@ export class ChapterStory implements StorySource {
   readonly chapter: Chapter;
   readonly action: NoteEvent;
   readonly endUs: number;
-  readonly #session: Session;
+  readonly #session: PlayerHost;
   readonly #reader: StoryReader;
   #cacheKey = '';
   #steps: readonly StoryStep[] = [];
   #withEnd: readonly StoryStep[] = [];
 
   /** The trace must reach the story's end. */
-  constructor(session: Session, chapter: Chapter, action: NoteEvent, reader: StoryReader) {
+  constructor(session: PlayerHost, chapter: Chapter, action: NoteEvent, reader: StoryReader) {
     this.chapter = chapter;
     this.action = action;
     this.endUs = Math.min(reader.endOf(session.trace, action), session.trace.frontierUs);

@@ -2,8 +2,8 @@
 import { must } from '../../../base/assert.ts';
 import { loadTrace } from '../load-trace.ts';
 import { lookAhead } from '../look-ahead.ts';
-import { whenEngineIdle } from '../run-action-at.ts';
-import type { Session } from '../session.ts';
+import { whenEngineIdle } from '../engine-idle.ts';
+import type { PlayerHost } from '../player-host.ts';
 import { ChapterStory, type StoryReader } from './chapter-story.ts';
 import { actionOf, type Chapter, type Prompt } from './chapters.ts';
 
@@ -23,7 +23,7 @@ export function preloadStoryReader(): void {
 }
 
 /** Resolves when the trace shows the latest action. */
-export async function whenApplied(session: Session): Promise<void> {
+export async function whenApplied(session: PlayerHost): Promise<void> {
   const { playhead, store } = session;
   if (playhead.isActing)
     await new Promise<void>((resolve) => {
@@ -37,7 +37,7 @@ export async function whenApplied(session: Session): Promise<void> {
 }
 
 /** With several clusters, a story is read from the one in focus. */
-export async function focusClusterOf(session: Session, prompt: Prompt): Promise<void> {
+export async function focusClusterOf(session: PlayerHost, prompt: Prompt): Promise<void> {
   const { cluster, clusters, allClusters } = session.state;
   if (clusters.length === 0 || prompt.kind !== 'log') return;
   const target = session.clusters.concernedBy({ kind: 'kubectl', session: prompt.source, line: prompt.text });
@@ -48,7 +48,11 @@ export async function focusClusterOf(session: Session, prompt: Prompt): Promise<
 }
 
 /** In a long run, the trace may have dropped the action. */
-export async function restoreTraceOf(session: Session, { atUs }: Prompt, signal: AbortSignal): Promise<void> {
+export async function restoreTraceOf(
+  session: PlayerHost,
+  { atUs }: Prompt,
+  signal: AbortSignal,
+): Promise<void> {
   const { startUs, frontierUs } = session.trace;
   if (atUs < startUs || atUs > frontierUs)
     await loadTrace(session, { fromUs: Math.max(0, atUs - 1), toUs: atUs + 1 }, signal);
@@ -56,7 +60,7 @@ export async function restoreTraceOf(session: Session, { atUs }: Prompt, signal:
 
 /** Resolves to undefined if the chapter has no steps, or if the future has changed in the meantime. */
 export async function loadStory(
-  session: Session,
+  session: PlayerHost,
   chapter: Chapter,
   signal: AbortSignal,
 ): Promise<ChapterStory | undefined> {

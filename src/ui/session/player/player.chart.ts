@@ -49,7 +49,7 @@ const chart = setup({
     hasQueue: () => false,
     isLesson: () => false,
     isSetAside: () => false,
-    nextIs: (_, _params: { readonly kinds: readonly NextMove['kind'][] }) => false,
+    nextIs: (_args, _params: { readonly kinds: readonly NextMove['kind'][] }) => false,
     staysOpen: () => false,
   },
 });

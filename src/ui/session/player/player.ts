@@ -3,10 +3,9 @@ import { type Actor, createActor, fromPromise } from 'xstate';
 import { storyStepAt } from '../../narration/story-step.ts';
 import { commandsIn, runningPrompt } from '../../trace/terminal-commands.ts';
 import { CLOSE_UPS, decisionPodOf, isOpenOnCanvas, savedCanvas, without, withView } from '../canvas.ts';
-import { closeForNext } from '../citation.ts';
 import { permits } from '../permissions.ts';
 import { isClusterOnScreen } from '../place.ts';
-import type { Session } from '../session.ts';
+import type { PlayerHost } from '../player-host.ts';
 import type { PlayerStatus, Replay, SessionState } from '../state.ts';
 import { chapterBefore, moveInLive, unplayedOf } from './chapter-choice.ts';
 import { ChapterQueue } from './chapter-queue.ts';
@@ -41,7 +40,7 @@ const STATUSES: readonly (readonly [PlayerStatus, unknown])[] = [
 ];
 
 export class Player {
-  readonly #session: Session;
+  readonly #session: PlayerHost;
   readonly #actor: Actor<typeof playerChart>;
   readonly #queue = new ChapterQueue();
   /** The chapter that is loading. Null stands for the action that has just been taken. */
@@ -55,7 +54,7 @@ export class Player {
   #playsOn = false;
   #way: (Pick<Replay, 'returnUs' | 'returnView'> & { readonly wasPlaying: boolean }) | undefined;
 
-  constructor(session: Session) {
+  constructor(session: PlayerHost) {
     this.#session = session;
     const { playhead } = session;
     const chart = playerChart.provide({
@@ -143,10 +142,16 @@ export class Player {
   step(direction: 1 | -1): void {
     const session = this.#session;
     if (direction === -1) return this.#press('back');
-    closeForNext(session);
+    this.closePanel();
     // The press means the action that is still on its way to the engine.
     if (this.#status === 'live' && session.playhead.isActing) void this.playLatest({ playsOn: false });
     else this.#press('next');
+  }
+
+  /** Next gives the picture its room back, unless the selection is pinned. */
+  closePanel(): void {
+    const { selection, pinned } = this.#session.state;
+    if (selection !== null && !pinned) this.#session.select(null);
   }
 
   /** Plays these actions from their start, one after the other. Resolves when the first is on screen. */
@@ -368,8 +373,7 @@ export class Player {
     const { returnUs, returnView } = this.#way ?? {};
     const fromUs = Math.max(chapter.afterUs ?? Infinity, Math.min(playhead.playedToUs, first.standUs));
     session.compare(null);
-    // The Evidence panel would take the picture's room.
-    if (!state.pinned) session.select(null);
+    this.closePanel();
     // A form or Why Pending stays open, hidden until the chapter ends.
     const canvas = without(state.canvas, ...CLOSE_UPS, 'composer');
     this.#story = story;

@@ -3,8 +3,8 @@ import type { LogEvent, ObjectEvent, TraceEvent } from '../../../protocol/trace.
 import { countUpTo } from '../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { lookAhead } from '../look-ahead.ts';
-import type { Session } from '../session.ts';
-import { runningCommandsAt } from '../skip.ts';
+import type { PlayerHost } from '../player-host.ts';
+import { runningCommandsAt } from '../../trace/terminal-commands.ts';
 import type { Skip } from '../state.ts';
 
 /** A healthy cluster with no running command has nothing to wait for. */
@@ -45,7 +45,7 @@ function isSettled({ metadata, status }: PodState): boolean {
   return status?.conditions?.some((each) => each.type === 'Ready' && each.status === 'True') ?? false;
 }
 
-function isWaiting({ trace, wholeTrace, playhead: { us } }: Session): boolean {
+function isWaiting({ trace, wholeTrace, playhead: { us } }: PlayerHost): boolean {
   return (
     trace.faultsAt(us).length > 0 ||
     runningCommandsAt(wholeTrace, us).length > 0 ||
@@ -54,7 +54,7 @@ function isWaiting({ trace, wholeTrace, playhead: { us } }: Session): boolean {
 }
 
 /** If nothing changes, it skips all the time that it has searched. Undefined if the user has acted meanwhile. */
-export async function skipAhead(session: Session, signal: AbortSignal): Promise<Skip | undefined> {
+export async function skipAhead(session: PlayerHost, signal: AbortSignal): Promise<Skip | undefined> {
   const { trace, beside, playhead, state } = session;
   const fromUs = Math.floor(playhead.us);
   const untilUs = fromUs + (isWaiting(session) ? WAIT_MAX_IN_US : QUIET_MAX_IN_US);

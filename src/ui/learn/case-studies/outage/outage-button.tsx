@@ -7,7 +7,7 @@ import { useText } from '../../../kit/i18n.ts';
 import { useSlot } from '../../../kit/slot.tsx';
 import { isCloseUp } from '../../../session/canvas.ts';
 import { setInside } from '../../../session/change-canvas.ts';
-import { useSession, useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
+import { useSession, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import { lessonOf } from '../../../session/place.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { useHasElasticsearch } from '../../../addons/logs/panel/use-has-elasticsearch.ts';

@@ -9,6 +9,7 @@ import { useIsPhone } from '../../../kit/use-is-phone.ts';
 import { useObjects, useSession, useSessionState } from '../../../session/hooks.ts';
 import type { Selection } from '../../../session/state.ts';
 import { eventsAbout } from '../../../widgets/listings/events-about.ts';
+import { DecisionButton } from '../../../widgets/decision-button.tsx';
 import { ActionsMenuButton } from '../action-bar.tsx';
 import inspector from '../inspector.module.css';
 import { ObjectEvents } from '../object-events.tsx';
@@ -172,7 +173,12 @@ export function ObjectPage({ diagnosis, hasDiagnosis, hasProblem, notice }: Obje
   const { object } = version;
   const current = trace.objectAt(id, us)?.object as KubeObject | undefined;
   const exists = current !== undefined && current.metadata.uid === object.metadata.uid;
-  const actions = exists && !isReadOnly && <ActionsMenuButton id={id} object={current} />;
+  const actions = exists && !isReadOnly && (
+    <>
+      <ActionsMenuButton id={id} object={current} />
+      <DecisionButton pod={id} size="medium" />
+    </>
+  );
   const details = !isReadOnly && (
     <ObjectDetails key={id} {...{ id, object, exists }} diagnosis={!hasDiagnosis && exists && diagnosis} />
   );

@@ -13,7 +13,7 @@ import {
 } from '../../../../../protocol/addons/fault-test.ts';
 import type { Text } from '../../../../../protocol/text.ts';
 import { branchRecord } from '../../../../session/current-moment.ts';
-import { whenEngineIdle } from '../../../../session/run-action-at.ts';
+import { whenEngineIdle } from '../../../../session/engine-idle.ts';
 import type { Session } from '../../../../session/session.ts';
 import { stepThrough } from '../steps/open.ts';
 import { setVerdict } from '../steps/verdict.ts';
