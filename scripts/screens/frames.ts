@@ -6,6 +6,7 @@ import { formNamed } from '../../src/ui/forms/catalog.ts';
 import { loadCatalog } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
 import { actionStory } from '../../src/ui/replay/action-story.ts';
+import { type Improvisation, IMPROVISATIONS, improvise } from '../../src/ui/replay/testing/improvisations.ts';
 import { type Case, CASES, playCase } from '../../src/ui/scene/testing/cases.ts';
 import { SCENE_EXAMPLES, type SceneExample } from '../../src/ui/scene/testing/examples.ts';
 import { playScene } from '../../src/ui/scene/testing/scene-harness.ts';
@@ -26,7 +27,7 @@ const SHEET_WIDTH_MAX = 2800;
 const COMMAND = {
   name: 'npm run frames --',
   operands:
-    "[case]... | 'command'... | lessons [id | file]... | forms [name]... | pods [example]... | architecture [layer | tour | stopped]... | sample seed folder...",
+    "[case]... | 'command'... | actions [name]... | lessons [id | file]... | forms [name]... | pods [example]... | architecture [layer | tour | stopped]... | sample seed folder...",
   description:
     `Render the steps of a replay onto a contact sheet in ${FOLDER}. Of several commands, the last one is replayed. ` +
     '"sample" replays 40 random commands from the Markdown of the courses in the folders. ' +
@@ -123,6 +124,20 @@ const podSheets = (names: readonly string[]): readonly Sheet[] =>
     ];
   });
 
+function actionSheets(names: readonly string[]): readonly Sheet[] {
+  const all = new Map<string, Improvisation>(Object.entries(IMPROVISATIONS));
+  return (names.length > 0 ? names : [...all.keys()]).map((name) => {
+    const example = all.get(name) ?? exitWithUsage(COMMAND, `The actions are: ${[...all.keys()].join(', ')}.`);
+    return [
+      `action-${name}`,
+      () => {
+        const run = improvise(example);
+        return stepPictures(run, actionStory(run.trace, run.action, t), settings);
+      },
+    ];
+  });
+}
+
 const architectureSheets = async (names: readonly string[]): Promise<readonly Sheet[]> =>
   [...(await architectureClips())]
     .filter(([name]) => names.length === 0 || names.includes(name))
@@ -136,6 +151,7 @@ const makers = new Map<
   string | undefined,
   (operands: readonly string[]) => readonly Sheet[] | Promise<readonly Sheet[]>
 >([
+  ['actions', actionSheets],
   ['lessons', lessonSheets],
   ['forms', formSheets],
   ['pods', podSheets],

@@ -1,4 +1,4 @@
-/** The story of a command or a fault, as Replay plays it. A pure function of the trace. */
+/** The story of any action, as Replay plays it. A pure function of the trace. */
 import type { KubeObject } from '../../kube/json/value.ts';
 import { memoizeByIdentity } from '../../base/collections/memo.ts';
 import type { NoteEvent } from '../../protocol/trace.ts';
@@ -9,6 +9,7 @@ import type { NarratedStep, ReplayStep } from '../narration/story-step.ts';
 import { openExitOf } from '../story/motions/kubelet-waits.ts';
 import { withReasons } from '../story/motions/reasons.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
+import { CLIENTS } from '../trace/traffic/traffic-log.ts';
 import type { Motion } from '../story/poses/motion.ts';
 import { keysOf } from '../story/motions/sender.ts';
 import { isForced } from '../story/motions/write-caption.ts';
@@ -29,7 +30,8 @@ import { isWatchEvent, writesOf } from '../cluster-model/objects/writes.ts';
 import { faultStory } from './fault/fault-story.ts';
 import { incidentOf } from './fault/incident.ts';
 import { plainSteps, untypedCommand } from './other-actions.ts';
-import { SETTLE_IN_US, storyEndOf } from './story-end.ts';
+import { isIncident, SETTLE_IN_US, storyEndOf } from './story-end.ts';
+import { trafficStory } from './traffic-story.ts';
 
 function episodeOf(trace: TraceWindow, action: NoteEvent): Episode {
   const untilUs = Math.min(storyEndOf(trace, action), trace.frontierUs);
@@ -161,7 +163,8 @@ const hasAftermath = ({ writes }: Episode, motions: readonly Motion[]): boolean 
 
 /** Writes become motions, and every other exchange gets the picture of its kind. */
 export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate): readonly ReplayStep[] {
-  if (action.code === 'root.fault') return faultStory(incidentOf(trace, action), t);
+  if (isIncident(action)) return faultStory(incidentOf(trace, action), t);
+  if (action.part === CLIENTS) return trafficStory(trace, action, t);
   const episode = episodeOf(trace, action);
   const typed = readCommand(trace, action);
   const command = typed ?? untypedCommand(trace, action, episode.untilUs);

@@ -100,6 +100,8 @@ export function endingOfCommand({
   prompt,
   exchanges,
 }: Command): Pick<ReplayStep, 'ending' | 'concerns'> {
+  // A real client's exit code is not in the trace.
+  if (exit === null && prompt.source === '' && exchanges.at(-1)?.kind === 'rejected') return { ending: 'refused', concerns: [] };
   const hasFailed =
     exit !== null && exit.text !== '0' && exit.text !== '130' && exchanges.at(-1)?.kind !== 'review';
   return hasFailed

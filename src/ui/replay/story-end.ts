@@ -1,21 +1,38 @@
 /** Where the story of an action ends. */
 import type { NoteEvent } from '../../protocol/trace.ts';
-import { commandSteps } from '../narration/replay-steps.ts';
+import { isMachineNote } from '../trace/machines.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
+import { CLIENTS } from '../trace/traffic/traffic-log.ts';
 import { commandEndOf, QUIET_IN_US } from './ending/command-end.ts';
+import { type Progress, progressOf } from './ending/progress.ts';
 import { incidentOf } from './fault/incident.ts';
+import { requestOf } from './other-actions.ts';
+import { trafficEndOf } from './traffic-story.ts';
 
 export const SETTLE_IN_US = QUIET_IN_US;
 
+export const isIncident = ({ code }: NoteEvent): boolean => code === 'root.fault' || isMachineNote(code);
+
+/** An action outside the terminal has no exit code. It is over once its write has been answered. */
+const untypedProgressOf = (trace: TraceWindow, action: NoteEvent): Progress => ({
+  exitUs: Number.POSITIVE_INFINITY,
+  isWatchingAt: () => false,
+  streamsOnAt(us) {
+    if (us < action.atUs + SETTLE_IN_US) return false;
+    const request = requestOf(trace, action, us);
+    if (request === undefined || request.verb === 'GET') return true;
+    return (trace.answerOf(request.id)?.atUs ?? Number.POSITIVE_INFINITY) <= us;
+  },
+});
+
 /** Infinite while the trace does not show yet where the story ends. */
 export function storyEndOf(trace: TraceWindow, action: NoteEvent): number {
-  if (action.code === 'root.fault') return incidentOf(trace, action).endUs;
+  if (isIncident(action)) return incidentOf(trace, action).endUs;
+  if (action.part === CLIENTS) return trafficEndOf(trace, action);
   const prompt = trace
     .effectsOf(action.id)
     .find((event) => event.kind === 'log' && event.stream === 'prompt');
-  if (prompt?.kind === 'log') return commandEndOf(trace, action, prompt);
-  // An action outside the terminal has no exit code. The narrator knows when its goals are reached.
-  const { steps, isComplete } = commandSteps(trace, 1, action.id);
-  const isOver = isComplete || steps.length === 0;
-  return isOver ? (steps.at(-1)?.standUs ?? action.atUs) + SETTLE_IN_US : Number.POSITIVE_INFINITY;
+  return commandEndOf(trace, action, () =>
+    prompt?.kind === 'log' ? progressOf(trace, action, prompt) : untypedProgressOf(trace, action),
+  );
 }

@@ -9,7 +9,7 @@ import type { TraceWindow } from '../trace/trace-window.ts';
 import type { Episode } from './episode.ts';
 import { withAgentWork } from './motions/agent-work.ts';
 import { copyMotions } from './motions/copies.ts';
-import { freedPodOf, withWaitingPod } from './motions/freed-pod.ts';
+import { freedPodsOf, withWaitingPod } from './motions/freed-pod.ts';
 import { gateMotions } from './motions/gates.ts';
 import { isolationMotions } from './motions/isolation.ts';
 import { firstInputsOf } from './motions/inputs.ts';
@@ -140,7 +140,7 @@ function explainer(
 ): (group: Writes, reached: ReadonlySet<Write>) => readonly Motion[] {
   const { trace, writes } = episode;
   const ownPod = ownPodOf(writes);
-  const followed = ownPod ?? writes.find(({ effect }) => effect === 'unschedulable') ?? freedPodOf(writes);
+  const followed = ownPod ?? writes.find(({ effect }) => effect === 'unschedulable') ?? freedPodsOf(writes)[0];
   const given = new Set<string>();
   const once = (name: string, motions: readonly Motion[]) =>
     given.has(name) || motions.length === 0 ? [] : given.add(name) && motions;
@@ -253,7 +253,7 @@ export function selectMotions(episode: Episode): readonly Motion[] {
   const ordered = [...parts, ...others.map((motion) => [motion]), earlyRules, probing]
     .filter(({ length }) => length > 0)
     .toSorted((a, b) => startOf(a.at(-1) as Motion) - startOf(b.at(-1) as Motion));
-  const [ownPod, freed] = [ownPodOf(writes), freedPodOf(writes)];
+  const [ownPod, freed] = [ownPodOf(writes), freedPodsOf(writes)[0]];
   const main = ordered
     .flat()
     .map((motion) => withPassing(motion, passing))

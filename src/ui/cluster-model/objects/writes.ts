@@ -2,11 +2,13 @@
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { isProgramPart } from '../../../protocol/external-program.ts';
 import type { EventId } from '../../../protocol/ids.ts';
 import type { HopEvent, ObjectEvent, TraceEvent } from '../../../protocol/trace.ts';
 import { notesOfCommand } from '../../trace/command-notes.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { componentOf } from '../components/map-element.ts';
+import { BROWSER } from '../components/topology.ts';
 import { type Effect, effectOf, isRestart, readyAddressesOf } from './effect.ts';
 import { qualifyKind } from './qualify-kind.ts';
 
@@ -173,7 +175,7 @@ export class WriteReader {
     const request = nearestCause(trace, event, isApiRequest) as HopEvent | undefined;
     if (request === undefined) return undefined;
     const { before, after, object } = versionsOf(trace, event);
-    const isOwn = request.from === 'kubectl' && event.manager !== 'kube-apiserver';
+    const isOwn = this.#isUsers(request) && event.manager !== 'kube-apiserver';
     const effect = isHidden(event, request, isOwn) ? undefined : effectOf(before, after, isOwn);
     if (object === undefined || effect === undefined) return undefined;
     const watched = nearestCause(trace, request, isWatchEvent) as HopEvent | undefined;
@@ -191,6 +193,15 @@ export class WriteReader {
       trigger: watched?.to === request.from && watched.id > actionId ? watched : undefined,
       cause: earlier && this.#byRequest.get(earlier.id),
     };
+  }
+
+  /** The dashboard and a real program send the user's request under their own names. */
+  #isUsers(request: HopEvent): boolean {
+    if (request.from === 'kubectl') return true;
+    const action = this.#action;
+    if (action.kind !== 'note' || !(action.part === BROWSER || isProgramPart(action.part))) return false;
+    const origin = nearestCause(this.#trace, request, (one) => one.id <= action.id || isWatchEvent(one));
+    return origin?.id === action.id;
   }
 
   #isTouched({ object, effect }: Write): boolean {

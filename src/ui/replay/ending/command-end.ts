@@ -4,13 +4,14 @@
  * so computing further ahead never changes an answer.
  */
 import type { EventId } from '../../../protocol/ids.ts';
-import type { LogEvent, NoteEvent } from '../../../protocol/trace.ts';
+import type { NoteEvent } from '../../../protocol/trace.ts';
+import { isStranded } from '../../cluster-model/objects/stranded.ts';
 import { WriteReader } from '../../cluster-model/objects/writes.ts';
 import { notesOfCommand } from '../../trace/command-notes.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { isAnythingDue } from './due.ts';
-import { type Progress, progressOf } from './progress.ts';
+import type { Progress } from './progress.ts';
 
 /** No story is followed for longer. It covers a kubelet's sync of a Pod, and a liveness probe with a slow kill. */
 const HORIZON_IN_US = 120 * SECOND_IN_US;
@@ -51,15 +52,18 @@ function nextCheckOf({ reader, checkedUs }: Search, { exitUs }: Progress): numbe
 }
 
 /** Infinite while the trace does not reach the end. Each call goes on where the last one stopped. */
-export function commandEndOf(trace: TraceWindow, action: NoteEvent, prompt: LogEvent): number {
+export function commandEndOf(trace: TraceWindow, action: NoteEvent, readProgress: () => Progress): number {
   const search = searchOf(trace, action);
   if (search.endUs !== undefined) return search.endUs;
   const { reader, start } = search;
   const horizonUs = start.atUs + HORIZON_IN_US;
-  const progress = progressOf(trace, action, prompt);
+  const progress = readProgress();
+  // kubectl delete waits until the Pod is gone, which only its kubelet can bring about.
+  const waitsInVain = (us: number) =>
+    reader.writes.some(({ key, isOwn }) => isOwn && isStranded(trace, key, us)) && progress.isWatchingAt(us);
   const isSettledAt = (us: number) =>
     us >= quietFromUs(reader) &&
-    (us >= progress.exitUs || progress.streamsOnAt(us)) &&
+    (us >= progress.exitUs || progress.streamsOnAt(us) || waitsInVain(us)) &&
     !isAnythingDue({ trace, us, horizonUs, writes: reader.writes });
   for (;;) {
     const us = Math.min(horizonUs, nextCheckOf(search, progress));

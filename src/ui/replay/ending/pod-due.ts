@@ -12,6 +12,7 @@ import type { ContainerRow, ProbeRow } from '../../../protocol/view-state.ts';
 import { isFailing, isRestart, isUnschedulable } from '../../cluster-model/objects/effect.ts';
 import { ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
+import { isStranded } from '../../cluster-model/objects/stranded.ts';
 import { containersAt, probedContainersOf } from '../../story/motions/probe.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { isAhead, isMoving, lastWriteUs, type Moment, type Touched } from './moment.ts';
@@ -78,6 +79,7 @@ function awaitsImage({ writes }: Touched<Pod>): boolean {
 export function isPodDue(touched: Touched<Pod>, moment: Moment): boolean {
   const { object: pod, writes } = touched;
   const { deletionTimestamp } = pod.metadata;
+  if (isStranded(moment.trace, writes[0].key, moment.us)) return false;
   if (deletionTimestamp)
     return (
       isMoving(moment) ||

@@ -12,6 +12,8 @@ import { hasBackgroundJob } from '../command/runs.ts';
 export interface Progress {
   /** Infinite while it runs. */
   readonly exitUs: number;
+  /** It has a watch open, as when it waits for a deletion. */
+  readonly isWatchingAt: (us: number) => boolean;
   readonly streamsOnAt: (us: number) => boolean;
 }
 
@@ -32,11 +34,9 @@ export function progressOf(trace: TraceWindow, action: NoteEvent, prompt: LogEve
   const logs = trace.logsOf(prompt.source, trace.frontierUs).filter(({ id }) => id > prompt.id);
   const exit = logs.find(({ stream }) => stream === 'exit' || stream === 'prompt');
   const hasJob = hasBackgroundJob(prompt, logs);
-  const streams = lazy(() =>
-    (readCommand(trace, action)?.exchanges ?? []).flatMap(({ allCalls }) => allCalls.filter(isEndless)),
-  );
-  const hasOpenStream = (us: number) =>
-    streams().some(
+  const calls = lazy(() => (readCommand(trace, action)?.exchanges ?? []).flatMap(({ allCalls }) => allCalls));
+  const hasOpen = (us: number, isMeant: (call: Call) => boolean) =>
+    calls().filter(isMeant).some(
       ({ kind, request }) =>
         request.atUs <= us &&
         (kind === 'port-forward' || (trace.answerOf(request.id)?.atUs ?? Number.POSITIVE_INFINITY) > us),
@@ -47,12 +47,13 @@ export function progressOf(trace: TraceWindow, action: NoteEvent, prompt: LogEve
     ) === true;
   return {
     exitUs: (exit?.atUs ?? Number.POSITIVE_INFINITY) + (hasJob ? JOB_START_IN_US : 0),
+    isWatchingAt: (us) => hasOpen(us, ({ kind }) => kind === 'watch'),
     streamsOnAt(us) {
       const printed = logs.filter(({ atUs }) => atUs <= us).map(({ atUs }) => atUs);
       const seconds = new Set(printed.map((atUs) => Math.floor(atUs / SECOND_IN_US)));
       if (us - prompt.atUs >= REPEATS.afterInUs && seconds.size >= REPEATS.seconds) return true;
       const isSilent = us - (printed.at(-1) ?? prompt.atUs) >= SILENT_IN_US;
-      return isSilent && (waitsForUser(us) || (!hasJob && hasOpenStream(us)));
+      return isSilent && (waitsForUser(us) || (!hasJob && hasOpen(us, isEndless)));
     },
   };
 }

@@ -13,6 +13,7 @@ import { impactOf } from './impact.ts';
 import type { Incident } from './incident.ts';
 import { metersOf } from './latency.ts';
 import { nodeReactions } from './node-reactions.ts';
+import { retrySteps } from './node/arrival-steps.ts';
 import { siteOf } from './node/site.ts';
 import { nodeShots, withTakersFirst } from './node/story.ts';
 import { openingOf } from './opening.ts';
@@ -23,7 +24,7 @@ import { type Shot, type View } from './view.ts';
 const MOTION_IN_SECONDS = 3;
 
 /** A form plays all the time since the previous step. The other steps share one floor plan. */
-export function stepsOfShots(
+function stepsOfShots(
   subject: FaultSubject,
   shots: readonly Shot[],
   t: Translate,
@@ -82,10 +83,11 @@ export function faultShots(
   return { subject: { ...incident, site }, shots: site ? nodeShots(site) : clusterShots(incident, t) };
 }
 
-export function faultStory(incident: Incident, t: Translate): readonly ReplayStep[] {
-  const { subject, shots } = faultShots(incident, t);
-  const steps = stepsOfShots(subject, shots, t);
-  const { verdict, outages } = (shots.at(-1) as Shot).picture as View;
+/** The last shot is the Outcome. */
+export function endedSteps(subject: FaultSubject, shots: readonly Shot[], t: Translate): readonly ReplayStep[] {
+  const last = shots.at(-1) as Shot;
+  const steps = stepsOfShots(subject, shots.with(-1, { ...last, chapter: 'outcome' }), t);
+  const { verdict, outages } = last.picture as View;
   const waits = outages ? outages.length > 0 : verdict?.tone !== 'good';
   return steps.with(-1, {
     ...(steps.at(-1) as ReplayStep),
@@ -93,4 +95,12 @@ export function faultStory(incident: Incident, t: Translate): readonly ReplaySte
     ending: waits ? 'waits' : 'done',
     concerns: [],
   });
+}
+
+export function faultStory(incident: Incident, t: Translate): readonly ReplayStep[] {
+  const { subject, shots } = faultShots(incident, t);
+  const steps = endedSteps(subject, shots, t);
+  const retry = subject.site ? retrySteps(subject.site) : [];
+  const isApart = ({ atUs, standUs }: ReplayStep) => steps.every((step) => standUs < step.atUs || atUs > step.standUs);
+  return [...steps, ...retry.filter(isApart)].toSorted((a, b) => a.atUs - b.atUs);
 }

@@ -12,11 +12,12 @@ import {
 } from '../../../protocol/fault.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { NoteEvent } from '../../../protocol/trace.ts';
-import { isKubeletUnreachable } from '../../cluster-model/components/part-fault.ts';
 import { workersFirst } from '../../cluster-model/nodes/workers-first.ts';
 import { evidenceAt } from '../../trace/evidence-at.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
+import { isMachineNote } from '../../trace/machines.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
+import { isSilentAt, machineChangeOf } from './machines.ts';
 import { cardOf, machineOf, nodeOf, podKeyOf, type Role, roleOf, ROLES } from './roles.ts';
 import { TIERS } from './view.ts';
 
@@ -102,7 +103,9 @@ function changedFaults({ trace, action }: Pick<Focus, 'trace' | 'action'>): read
 }
 
 /** A restart and the fault of a message are never active, so only their note has them. It has no amounts. */
-function notedFault({ params }: NoteEvent): Fault {
+function notedFault(action: NoteEvent): Fault {
+  const { params } = action;
+  if (machineChangeOf(action)) return { kind: 'power-off', machine: String(params['machine']) };
   const { fault: kind, part, hop, a, b, offset = 0 } = params;
   const isOfMachine = kind === 'power-off' || kind === 'disk-full' || kind === 'clock-skew';
   const target = isOfMachine ? { machine: part } : part ? { part } : hop ? { hop } : { a, b };
@@ -133,7 +136,7 @@ function partsOf(trace: TraceWindow, us: number, fault: Fault): readonly PartId[
 
 /** Its kubelet cannot be reached or its runtime does not answer, so its Pods will be evicted. */
 const isOutOfService = (trace: TraceWindow, us: number, node: string): boolean =>
-  isKubeletUnreachable(trace, us, `kubelet/${node}`) ||
+  isSilentAt(trace, us, node) ||
   trace.faultsAt(us).some(({ fault }) => {
     const hit = fault.kind === 'stop' || fault.kind === 'crash' || fault.kind === 'pause' ? fault.part : '';
     return roleOf(hit) === 'runtime' && nodeOf(hit) === node;
@@ -155,8 +158,8 @@ function endOf(incident: Omit<Incident, 'endUs'>): number {
       isOutOfService(trace, action.atUs, node) &&
       !isOutOfService(trace, action.atUs - 1, node),
   );
-  const endsIt = ({ code, atUs }: NoteEvent) =>
-    code === 'root.fault' && atUs > action.atUs && (lost === undefined || !isOutOfService(trace, atUs, lost));
+  const endsIt = ({ code, atUs, params }: NoteEvent) =>
+    (code === 'root.fault' || (isMachineNote(code) && nodes.includes(String(params['machine'])))) && atUs > action.atUs && (lost === undefined || !isOutOfService(trace, atUs, lost));
   const isSilent = SILENT.has(fault.kind) && /^(?:etcd|apiserver|balancer)$/.test(role);
   const isLong = fault.kind === 'clock-skew' ? nodes.length > 0 || !isRepair : isSilent && !isRepair;
   const usual = isLong ? 'silence' : isProbed(incident) ? 'probes' : HORIZONS[role];
@@ -166,7 +169,7 @@ function endOf(incident: Omit<Incident, 'endUs'>): number {
   );
 }
 
-/** `action` is a `root.fault` note. The story ends at its horizon, or where the next fault or repair begins. */
+/** `action` is the note of a fault or a machine. The story ends at its horizon, or where the next fault or repair begins. */
 export function incidentOf(trace: TraceWindow, action: NoteEvent): Incident {
   const { atUs, params } = action;
   const [changed, noted] = [changedFaults({ trace, action }), notedFault(action)];
@@ -176,7 +179,7 @@ export function incidentOf(trace: TraceWindow, action: NoteEvent): Incident {
   const own = partsOf(trace, atUs, fault);
   const parts = [...new Set([...own, ...changed.flatMap((one) => partsOf(trace, atUs, one))])];
   const nodes = [...new Set(parts.map(nodeOf))].filter(Boolean);
-  const isLost = (node: string, us: number) => isKubeletUnreachable(trace, us, `kubelet/${node}`);
+  const isLost = (node: string, us: number) => isSilentAt(trace, us, node);
   const incident = {
     trace,
     action,
@@ -184,7 +187,7 @@ export function incidentOf(trace: TraceWindow, action: NoteEvent): Incident {
     parts,
     nodes,
     link: linkOf(trace, fault),
-    isRepair: params['healed'] !== undefined,
+    isRepair: params['healed'] !== undefined || machineChangeOf(action) === 'added',
     count: Math.max(1, changed.length),
     role: ROLES.find((role) => own.some((part) => roleOf(part) === role)) ?? 'apiserver',
     lostNode: nodes.find((node) => fault.kind !== 'restart' && isLost(node, atUs) && !isLost(node, atUs - 1)),

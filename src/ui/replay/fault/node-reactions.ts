@@ -1,5 +1,4 @@
 /** What a fault does to Nodes and Pods, read from their records. */
-import { controllerOf } from '../../../kube/api/owner-references.ts';
 import { conditionOf, isConditionTrue, isPodReady, isRejected } from '../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Node } from '../../../kube/types/node.ts';
@@ -10,7 +9,7 @@ import { countOf, fact, type Fact } from '../../../protocol/cited-text.ts';
 import { absent, deleted, type Evidence, observed, stored } from '../../../protocol/evidence.ts';
 import { countOf as amountOf } from '../../../protocol/reason.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
-import { isNewPod, restartsOf, wasSound } from './pods.ts';
+import { isNewPod, isTaintEvicted, replacementsOf, restartsOf, wasSound } from './pods.ts';
 import { citedNodeOf, type Focus, type Incident } from './incident.ts';
 import { inTurns, writeFlows, writesOf } from './observed.ts';
 import { podKeyOf } from './roles.ts';
@@ -199,8 +198,6 @@ function onLastNode(changes: readonly Change<Pod>[]): readonly Change<Pod>[] {
   return changes.filter(({ before }) => before?.spec.nodeName === node);
 }
 
-const ownerUidOf = (pod: Pod | undefined): string | undefined => pod && controllerOf(pod)?.uid;
-
 function podShots(incident: Incident, t: Translate): readonly Shot[] {
   const { nodes, parts, isRepair, lostNode } = incident;
   const hit = new Set(parts.map(podKeyOf));
@@ -227,10 +224,11 @@ function podShots(incident: Incident, t: Translate): readonly Shot[] {
   const isNew = ({ key, after }: Change<Pod>) => after !== undefined && isNewPod(incident, key, after);
   // A clock that is set back makes the node's Pods unready for a moment.
   const resumes = isRepair || incident.fault.kind === 'clock-skew';
-  const owners = [...evicted, ...deleted].flatMap(({ before }) => ownerUidOf(before) ?? []);
-  const replaced = ready
-    .filter((change) => isNew(change) && !here.includes(change))
-    .filter(({ after }) => owners.includes(ownerUidOf(after) ?? ''));
+  const replaced = replacementsOf(
+    incident,
+    [...evicted, ...deleted.filter(({ after }) => isTaintEvicted(after))],
+    ready.filter((change) => isNew(change) && !here.includes(change)),
+  );
   return [
     ...shotOf(incident, { name: 'evicted', tone: 'bad', settleInUs: SETTLE_IN_US }, onLastNode(evicted), t),
     ...shotOf(

@@ -17,6 +17,7 @@ import type { Translate } from '../../kit/i18n.ts';
 import type { Note, Tone } from '../../shapes/poses/pose.ts';
 import { Health } from './health.ts';
 import { type Incident, isInPlane } from './incident.ts';
+import { machineChangeOf } from './machines.ts';
 import { cardOf, nodeOf, partsWith, podKeyOf, roleOf, shortNameOf } from './roles.ts';
 import { caption, type Params } from './texts.ts';
 import { ELECTED, type Gauge, leaseRecord, type Shot, TIERS, type View } from './view.ts';
@@ -98,6 +99,8 @@ function faultCountOf({ trace, action, isRepair }: Incident): Fact<number> {
 export function noteOf(incident: Incident, t: Translate): Note {
   const { fault, isRepair } = incident;
   const { tone, repair } = KINDS[fault.kind];
+  const change = machineChangeOf(incident.action);
+  if (change) return { text: t(`replay.fault.${change}.label`), tone: isRepair ? 'good' : 'bad' };
   if (isRepair && repair) return { text: t(`replay.fault.${repair}.label`), tone: 'good' };
   const text = t(`replay.fault.${fault.kind}.label`, amountsOf(fault));
   return { text, tone, icon: tone !== 'bad' ? 'warning' : incident.link ? 'cut' : 'fault' };
@@ -107,6 +110,8 @@ function captionOf(incident: Incident, t: Translate): Caption {
   const { fault, isRepair, count, link, role, nodes } = incident;
   const [{ repair }, params] = [KINDS[fault.kind], variablesOf(incident, t)];
   const several = isRepair ? 'repairs' : 'faults';
+  const change = machineChangeOf(incident.action);
+  if (change) return caption(change, change, params);
   if (count > 1) return caption(several, several, { n: faultCountOf(incident) });
   if (isRepair && repair) return caption(repair, repair, params);
   if (fault.kind === 'isolate' && link) return caption('off-network', 'off-network', params);
@@ -151,7 +156,7 @@ export function openingOf(incident: Incident, t: Translate): Shot {
   return {
     ...said,
     atUs: action.atUs,
-    chapter: isRepair ? 'repair' : 'fault',
+    chapter: machineChangeOf(action) ? 'action' : isRepair ? 'repair' : 'fault',
     picture: {
       ...subjectViewOf(incident),
       marks: new Map(marked.map((key) => [key, mark])),

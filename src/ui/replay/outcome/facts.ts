@@ -10,6 +10,7 @@ import { stored } from '../../../protocol/evidence.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
+import { freedPodsOf } from '../../story/motions/freed-pod.ts';
 import { aliasOf } from '../../story/poses/fields.ts';
 import { subresourceOfLabel } from '../../trace/hop-path.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
@@ -30,6 +31,7 @@ import {
   pluralOf,
   remainingClaimsOf,
   type Result,
+  subjectsOf,
   uidOf,
   variablesOf,
   WORKLOAD,
@@ -63,6 +65,7 @@ type Name =
   | 'granted'
   | 'token'
   | 'orphaned'
+  | 'freed'
   | 'stored'
   | 'updated';
 
@@ -231,8 +234,12 @@ function accessFacts(own: readonly Write[], result: Result): readonly Fact[] {
 }
 
 /** The most important comes first, and there is at least one. */
-export function factsOf(subjects: readonly KeyedObject[], result: Result): readonly Fact[] {
-  const { writes, t } = result;
+export function factsOf(result: Result): readonly Fact[] {
+  const { writes, t, cluster } = result;
+  // The command's own objects are judged without the Pods that it has only made room for.
+  const freed = freedPodsOf(writes).filter((one) => latestOf(one, cluster));
+  const others = writes.filter((write) => !freed.some((one) => isSame(one, write)));
+  const subjects = subjectsOf({ cluster, writes: others });
   const own = distinct(writes.filter(({ isOwn }) => isOwn));
   const release = own.find(({ key, before }) => isReleaseSecretKey(key) && !before);
   if (release)
@@ -267,6 +274,7 @@ export function factsOf(subjects: readonly KeyedObject[], result: Result): reado
       facts.length > 0 ? [] : writes.filter(({ isOwn, before }) => !isOwn && !before),
       result,
     ),
+    ...fact('freed', freed, result),
     ...fact('orphaned', orphansOf(result), result),
     ...fact('remaining', remainingClaimsOf(result), result),
   ];

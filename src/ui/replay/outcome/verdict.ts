@@ -16,6 +16,7 @@ import { type Cited, type Evidence, observedAll, stored } from '../../../protoco
 import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.ts';
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import { isStranded } from '../../cluster-model/objects/stranded.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { isKarmadaControlPlane, isPropagated } from '../../narration/story/karmada.ts';
@@ -93,6 +94,7 @@ const TROUBLES = {
   unschedulable: 'waiting',
   unready: 'waiting',
   finalizer: 'waiting',
+  stranded: 'waiting',
   ...AUTOSCALER_TROUBLES,
   pending: 'waiting',
   unpropagated: 'waiting',
@@ -112,6 +114,7 @@ const EPHEMERAL_VERDICTS = {
 
 /** The facts whose captions have an explanation of their own. */
 const EXPLAINED = [
+  'freed',
   'release',
   'alias',
   'unregistered',
@@ -131,6 +134,7 @@ const INTENDED = /^(?:Paused|Suspended|Released|InsufficientPods)$|SchedulingDis
 function podTroubleOf(entry: KeyedObject, result: Result): Trouble['name'] | undefined {
   const pod = entry.object as Pod;
   const isOver = pod.status?.phase === 'Failed' && !result.writes.some(({ key }) => key === entry.key);
+  if (isStranded(result.cluster.trace, entry.key, result.cluster.us)) return 'stranded';
   if (pod.metadata.deletionTimestamp) return pod.metadata.finalizers?.length ? 'finalizer' : 'ongoing';
   if (pod.status?.phase === 'Succeeded' || isOver) return undefined;
   if (isFailing(pod)) return 'failing';
@@ -195,7 +199,7 @@ function mismatchOf(service: KeyedObject, { cluster, t }: Result): string {
 
 function messageOf(trouble: Trouble, result: Result): string {
   const [{ object, name }, { cluster }] = [trouble, result];
-  if (/^(?:ongoing|restarted|propagating|unpropagated)$/.test(name)) return '';
+  if (/^(?:ongoing|stranded|restarted|propagating|unpropagated)$/.test(name)) return '';
   if (name === 'endpoints') return mismatchOf(trouble, result);
   if (name === 'finalizer')
     return `finalizers: ${[object.metadata.finalizers ?? [], specOf(object).finalizers ?? []].flat().join(', ')}`;
@@ -236,7 +240,7 @@ function extentOf(troubles: readonly Trouble[], subjects: readonly KeyedObject[]
   if (isKarmadaControlPlane(cluster.trace, cluster.us)) return [];
   // That all Pods are ready is news only if the problem lies elsewhere, as in a Service.
   const isAboutPods = tops.slice(0, 1).some((top) => isPod(top) || WORKLOAD.test(top.object.kind));
-  const isCounted = ready < desired || (desired > 0 && !isAboutPods);
+  const isCounted = ready < desired || (desired > 0 && (!isAboutPods || troubles[0]?.name === 'stranded'));
   return [
     ...(isCounted ? [t(`replay.outcome.is.${isJob ? 'completions' : 'count'}`, { ready, desired })] : []),
     ...(tops.length > 1 ? [t('replay.outcome.is.more', { n: tops.length - 1 })] : []),
@@ -325,9 +329,15 @@ function titleOfFacts(facts: readonly Fact[], result: Result): readonly [Named<'
   return [what, { ...own, ...resultOf(name, facts, result) }];
 }
 
+/** Under names of their own, because the first line is about the command's objects. */
+function freedVariablesOf(facts: readonly Fact[]): Variables {
+  const { n, name } = facts.find((one) => one.name === 'freed')?.variables ?? {};
+  return n === undefined || name === undefined ? {} : { freed: n, pod: name };
+}
+
 function succeeded(subjects: readonly KeyedObject[], result: Result): Judgement {
   const { writes, t } = result;
-  const facts = factsOf(subjects, result);
+  const facts = factsOf(result);
   const { hasStandIn, skipped } = gapsOf(subjects, result);
   const caveat = skipped ? t('replay.outcome.notRun', { container: skipped.name }) : '';
   const [headline = '', ...rest] = facts.map(({ name, params }) => t(`replay.outcome.is.${name}`, params));
@@ -339,7 +349,7 @@ function succeeded(subjects: readonly KeyedObject[], result: Result): Judgement 
     message: sentences([caveat, ...rest], t).trim(),
     caveat,
     hasStandIn,
-    caption: [what, explanationOf(facts, result), variables],
+    caption: [what, explanationOf(facts, result), { ...variables, ...freedVariablesOf(facts) }],
     // An object can be stored and still be useless, like an Ingress without a controller.
     concerns: own.flatMap(({ effect, key }) => (effect === 'create' ? key : [])),
   };

@@ -12,9 +12,9 @@ import type { Motion } from '../poses/motion.ts';
 import { nameOf, shortLabels } from '../poses/names.ts';
 import { placeOf } from './sender.ts';
 
-/** The Binding of the first Pod that was unschedulable before the story began. */
-export const freedPodOf = (writes: readonly Write[]): Write | undefined =>
-  writes.find(
+/** The Bindings of the Pods that were unschedulable before the story began. */
+export const freedPodsOf = (writes: readonly Write[]): readonly Write[] =>
+  writes.filter(
     (write) =>
       write.effect === 'bind' &&
       placeOf(write.request.from) === 'scheduler' &&

@@ -13,7 +13,7 @@ import type { ReasonView } from '../../shapes/poses/reason-pose.ts';
 import { statusTextOf } from '../poses/fields.ts';
 import type { Motion } from '../poses/motion.ts';
 import { paramsOf, prefixOf, reasonView } from '../poses/reason.ts';
-import { withDistinctPods, withShownPods } from '../poses/endpoints-reason.ts';
+import { withDistinctPods, withGain, withShownPods } from '../poses/endpoints-reason.ts';
 import type { Episode } from '../episode.ts';
 import { type JointReason, jointReasonOf, sumOf } from '../writes/joint-reason.ts';
 import { versionAfter } from './write-facts.ts';
@@ -87,7 +87,7 @@ function withControllerReason(motion: Motion): Motion {
         controllers: {
           ...shot.controllers,
           inside: {
-            ...viewOf(joint, cluster, t, observedAll(motion.writes.map(({ request }) => request))),
+            ...viewOf({ ...joint, reason: withGain(reason, motion.writes) }, cluster, t, observedAll(motion.writes.map(({ request }) => request))),
             isBrief: joint.isBrief,
           },
         },

@@ -4,7 +4,9 @@ import { isPodReady, isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Entry, Reason } from '../../../protocol/reason.ts';
+import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
 import { endpointsOf, specOf } from './fields.ts';
 
 const TERMINATING = 'Terminating';
@@ -23,6 +25,16 @@ export const terminatingCountOf = ({ rule, saw }: Reason): number =>
   rule === 'endpoints' && typeof saw !== 'number'
     ? saw.first.filter(({ value }) => value === TERMINATING).length
     : 0;
+
+/** Beside a terminating Pod that an earlier write has marked, the news is the address that these writes add. */
+export function withGain(reason: Reason, writes: readonly Write[]): Reason {
+  if (reason.rule !== 'endpoints') return reason;
+  const before = writes.flatMap((write) => readyAddressesOf(write.before));
+  const after = writes.flatMap((write) => readyAddressesOf(write.after));
+  const gained = new Set(after.filter((address) => !before.includes(address))).size;
+  const isGain = gained > 0 && before.every((address) => after.includes(address));
+  return isGain ? { ...reason, params: { ...reason.params, gained } } : reason;
+}
 
 /** Whether kube-proxy sends a Service's connections to terminating Pods, for lack of a ready endpoint. */
 export function usesTerminating(service: KubeObject, cluster: Snapshot): boolean {
@@ -73,9 +85,10 @@ export function withDistinctPods(sum: Reason, parts: readonly Reason[]): Reason 
       : saw.first.map((pod) => [`${subject.split('/')[1]}/${pod.name}`, pod] as const),
   );
   const first = [...new Map(pods).values()];
+  const gained = sum.params?.['gained'];
   return {
     ...sum,
     saw: { first, count: first.length },
-    params: { ...parts.find(({ params }) => params)?.params },
+    params: { ...parts.find(({ params }) => params)?.params, ...(gained !== undefined && { gained }) },
   };
 }

@@ -111,6 +111,7 @@ export function prefixOf(reason: Reason): string {
   if (params['stage'] === 'create') return 'reason.containers.waiting';
   if (isKubeletWaiting(reason) || params['stage'] === 'final') return `reason.containers.${params['stage']}`;
   if (params['stage'] === 'published') return 'reason.endpoints.published';
+  if (params['gained'] !== undefined && terminatingCountOf(reason) > 0) return 'reason.endpoints.gained';
   if (rule === 'endpoints' && matchesOf(saw) < countOf(saw))
     return `reason.endpoints.${matchesOf(saw) > 0 ? 'mixed' : 'unready'}`;
   const hasSurplus = (rule === 'ordinals' || rule === 'pods') && countOf(saw) >= countOf(wanted);

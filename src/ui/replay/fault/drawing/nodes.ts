@@ -5,7 +5,6 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import { type Cited, stored } from '../../../../protocol/evidence.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import {
-  isKubeletUnreachable,
   machineFaultOn,
   partFaultOn,
 } from '../../../cluster-model/components/part-fault.ts';
@@ -35,6 +34,7 @@ import { blockLook, closedPod, podId, podInk, type PodLook, podTarget } from '..
 import { podViewOf } from '../../../story/poses/nodes.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { linesBox } from '../../parts/lines-box.ts';
+import { isRemovedAt, isSilentAt } from '../machines.ts';
 import { type Entry, isAggregated, podsAt } from '../node/site.ts';
 import { isNewPod, neverRuns, podNameOf, wasSound } from '../pods.ts';
 import { nodeOf, podKeyOf, roleOf, shortNameOf } from '../roles.ts';
@@ -51,14 +51,19 @@ type CitedPod = Entry & Cited;
 
 /** The story's own Pods, whose containers may outlive their records. */
 function sitePodsOf({ trace, us, site, health, uids, written = [] }: Context): readonly CitedPod[] {
-  return (site?.pods ?? []).flatMap(({ key, object: { metadata } }) => {
+  return (site ? [...site.pods, ...site.waiting] : []).flatMap(({ key, object: { metadata } }) => {
     const version = versionAt(trace, key, us, metadata.uid);
     if (version === undefined || uids?.get(key) !== metadata.uid) return [];
     const object = version.object as Pod;
+    if (site?.subject === 'node' && object.spec.nodeName !== site.node) return [];
     const isShown = !version.isGone || written.includes(key) || health.runs(key, object);
     return isShown ? { key, object, evidence: version.evidence } : [];
   });
 }
+
+/** Beside a lost node, other commands may have created Pods too. */
+const isNews = (context: Context, { key, object }: Entry): boolean =>
+  isNewPod(context, key, object) && (context.site?.subject !== 'node' || context.written?.includes(key) === true);
 
 /** Those that the story names come first. A picture has only one Pod of each name. */
 function podsOn(context: Context, node: string): readonly CitedPod[] {
@@ -66,8 +71,7 @@ function podsOn(context: Context, node: string): readonly CitedPod[] {
   const own = sitePodsOf(context);
   if (site?.node === node) return own;
   const isNamed = ({ key }: Entry) => visited.has(podId(key)) || processOf(context, key) !== undefined;
-  const rankOf = (entry: Entry) =>
-    Number(isNamed(entry)) * 2 + Number(isNewPod(context, entry.key, entry.object));
+  const rankOf = (entry: Entry) => Number(isNamed(entry)) * 2 + Number(isNews(context, entry));
   return podsAt(trace, us)
     .filter((entry) => entry.object.spec.nodeName === node && !neverRuns(trace, entry))
     .filter((entry) => own.every(({ key }) => key !== entry.key))
@@ -218,7 +222,8 @@ function daemonsOn({ site, visited, parts, fault }: Context, node: string): read
 function machineNoteOf(context: Context, node: string): Note | undefined {
   const { trace, us, marks, t } = context;
   const active = trace.faultsAt(us).findLast(({ fault }) => 'machine' in fault && fault.machine === node);
-  return marks?.get(`nodes/${node}`) ?? (active && faultNote(active.fault, t));
+  const removed = isRemovedAt(trace, us, node) ? ({ text: t('replay.fault.taken.label'), tone: 'bad' } as const) : undefined;
+  return marks?.get(`nodes/${node}`) ?? removed ?? (active && faultNote(active.fault, t));
 }
 
 function openBody(context: Context, node: string, width: number): readonly Child[] {
@@ -237,12 +242,13 @@ function openBody(context: Context, node: string, width: number): readonly Child
   ];
 }
 
-/** The Pods that a message goes to, and the new ones, stand out. */
+/** The Pods that a message goes to, the new ones and the other replicas of the open node's Pods stand out. */
 function foldedBody(context: Context, node: string, width: number): readonly Child[] {
-  const { cluster, scale, fold, visited, t } = context;
+  const { cluster, scale, fold, visited, site, t } = context;
+  const apps = new Set(site?.subject === 'node' ? site.pods.map(({ object }) => appOf(object).id) : []);
   const pods = podsOn(context, node).map((entry): PodView => {
-    const isFresh = isNewPod(context, entry.key, entry.object) && isPodReady(entry.object);
-    const role = isFresh ? 'subject' : visited.has(podId(entry.key)) ? 'related' : 'other';
+    const isFresh = isNews(context, entry) && isPodReady(entry.object);
+    const role = isFresh ? 'subject' : visited.has(podId(entry.key)) || apps.has(appOf(entry.object).id) ? 'related' : 'other';
     const tag = isFresh ? t('replay.node.new.label') : undefined;
     return { ...podViewOf(entry, role, cluster), ...lookOf(context, entry), status: '', tag };
   });
@@ -290,7 +296,7 @@ export function nodePlace(context: Context, node: string): PlaceContents {
     id: nodeId(node),
     role: isOpen ? 'open' : isUsed ? 'used' : 'idle',
     widthInEm: isOpen ? (daemonsOn(context, node).length > 1 ? 29 : 22) : 15,
-    isCutOff: isKubeletUnreachable(trace, us, `kubelet/${node}`),
+    isCutOff: isSilentAt(trace, us, node),
     draw: (width) => nodeBox(context, node, isOpen, width),
   };
 }

@@ -67,7 +67,8 @@ function podNotes(context: Context, pod: Pod): readonly Note[] {
   if (site?.subject === 'pod' || (lists && status.tone === 'good'))
     return [{ text: t('replay.node.restarts.label', { n: restartsOf(pod) }), tone: 'plain' }, status];
   const isOwn = site?.pods.some(({ object }) => object.metadata.uid === pod.metadata.uid) === true;
-  return isOwn ? [status] : [{ text: pod.spec.nodeName ?? '', tone: 'plain' }, status];
+  const { nodeName } = pod.spec;
+  return isOwn || !nodeName ? [status] : [{ text: nodeName, tone: 'plain' }, status];
 }
 
 function notesOf(context: Context, key: string, object: KubeObject): readonly Note[] {

@@ -1,22 +1,22 @@
 /** What has happened to the open node and its Pods, read from their records. */
 import { conditionOf, isConditionTrue, isPodReady, isRejected } from '../../../../kube/pods/pod-status.ts';
-import { appOf } from '../../../../kube/relations/app.ts';
 import type { Lease, Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { type Change, changesOf, matching } from '../node-reactions.ts';
-import { isNewPod, restartsOf } from '../pods.ts';
+import { isTaintEvicted, replacementsOf, restartsOf } from '../pods.ts';
 import type { Site } from './site.ts';
 import { nodeKeyOf } from './stage.ts';
 
 /** By then, controllers have reacted to a status with taints and endpoints. */
 export const SETTLE_IN_US = SECOND_IN_US / 20;
 
-type NodeChange = 'unknown' | 'notReady' | 'ready' | 'untainted' | 'pressure';
+type NodeChange = 'unknown' | 'notReady' | 'ready' | 'untainted' | 'pressure' | 'gone';
 type PodChange =
   | 'deleted'
   | 'removed'
   | 'evicted'
+  | 'lost'
   | 'rejected'
   | 'restarted'
   | 'unready'
@@ -42,31 +42,32 @@ export function nodeChangesOf(site: Site): Readonly<Record<NodeChange, Change<No
     notReady: becomes('False'),
     ready: becomes('True'),
     untainted: firstOf((node) => taintOf(node) === undefined),
+    gone: changes.at(-1)?.after ? undefined : changes.at(-1),
     pressure: firstOf((node) => isConditionTrue(node?.status, 'DiskPressure')),
   };
 }
 
 export function podChangesOf(site: Site): Readonly<Record<PodChange, readonly Change<Pod>[]>> {
   const { pods, node } = site;
-  const apps = pods.map(({ object }) => appOf(object).id);
   const all = changesOf<Pod>(site, 'pods/');
   // A StatefulSet's replacement has the name of the Pod that it replaces.
   const uids = new Set(pods.map(({ object }) => object.metadata.uid));
   const own = all.filter(({ before }) => before && uids.has(before.metadata.uid));
-  const created = all.filter(
-    ({ key, after }) => after && apps.includes(appOf(after).id) && isNewPod(site, key, after),
-  );
+  const evicted = matching(own, (pod) => pod?.status?.reason === 'Evicted' && pod.status.phase === 'Failed');
+  const deleted = matching(own, (pod) => pod?.metadata.deletionTimestamp !== undefined);
+  const lost = [...evicted, ...deleted.filter(({ after }) => isTaintEvicted(after))];
   const isReady = (pod: Pod | undefined) => pod !== undefined && isPodReady(pod);
   const staying = own.filter(({ after }) => after && !after.metadata.deletionTimestamp);
   return {
-    deleted: matching(own, (pod) => pod?.metadata.deletionTimestamp !== undefined),
+    deleted,
     removed: matching(own, (pod) => pod === undefined),
-    evicted: matching(own, (pod) => pod?.status?.reason === 'Evicted' && pod.status.phase === 'Failed'),
+    evicted,
+    lost,
     rejected: matching(all, isRejected).filter(({ after }) => after?.spec.nodeName === node),
     restarted: staying.filter(({ before, after }) => restartsOf(after) > restartsOf(before)),
     unready: matching(staying, (pod) => !isReady(pod)),
     resumed: matching(staying, isReady),
-    replaced: matching(created, isReady).filter(({ after }) => after?.spec.nodeName !== node),
+    replaced: replacementsOf(site, lost, matching(all, isReady).filter(({ after }) => after?.spec.nodeName !== node)),
   };
 }
 

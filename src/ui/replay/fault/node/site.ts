@@ -6,10 +6,12 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import { ANYONE } from '../../../../protocol/fault.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import { workersFirst } from '../../../cluster-model/nodes/workers-first.ts';
+import { isUnschedulable } from '../../../cluster-model/objects/effect.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { Health } from '../health.ts';
 import type { Incident } from '../incident.ts';
+import { changesOf, matching } from '../node-reactions.ts';
 import { wasSound } from '../pods.ts';
 import type { TrialKind } from '../predicted.ts';
 import { nodeOf, partsWith, podKeyOf, roleOf } from '../roles.ts';
@@ -48,8 +50,10 @@ export interface Site extends Incident {
   /** The daemon that talks to kube-apiserver, and the one that it drives. */
   readonly agent: PartId;
   readonly engine: PartId;
-  /** As they were when the fault began. Their containers may outlive their records. */
+  /** As they were when the fault began, or when they were bound to the lost node. Their containers may outlive their records. */
   readonly pods: readonly Entry[];
+  /** The Pods that fitted on no node when this one came back. */
+  readonly waiting: readonly Entry[];
   readonly peers: readonly string[];
   readonly service: Service | undefined;
 }
@@ -98,6 +102,18 @@ function subjectOf({ fault, role, parts, link, nodes }: Incident): Subject | und
   return role === 'kubelet' || role === 'runtime' ? 'node' : undefined;
 }
 
+/** Until a lost node is tainted, the scheduler goes on binding Pods to it. */
+function latecomersOf(incident: Incident): readonly Entry[] {
+  const { trace, action, lostNode } = incident;
+  if (lostNode === undefined) return [];
+  return matching(changesOf<Pod>(incident, 'pods/'), (pod) => pod?.spec.nodeName === lostNode).flatMap(
+    ({ key, after }) => {
+      const namesake = trace.objectAt(key, action.atUs)?.object as Pod | undefined;
+      return after && !isSystemObject(after) && namesake?.spec.nodeName !== lostNode ? { key, object: after } : [];
+    },
+  );
+}
+
 /** Undefined unless a single fault lies on a worker's part or link, and the control plane works. */
 export function siteOf(incident: Incident, t: Translate): Site | undefined {
   const { trace, action, fault, nodes, parts, role, count } = incident;
@@ -129,7 +145,8 @@ export function siteOf(incident: Incident, t: Translate): Site | undefined {
     node,
     agent: (subject === 'rules' && here(role)) || `kubelet/${node}`,
     engine: (subject !== 'rules' && here('runtime')) || `kernel/${node}`,
-    pods: subject === 'node' || subject === 'network' ? own : [...sender, ...own].slice(0, 1),
+    pods: subject === 'node' || subject === 'network' ? [...own, ...latecomersOf(incident)] : [...sender, ...own].slice(0, 1),
+    waiting: subject === 'node' && incident.isRepair ? all.filter(({ object }) => isUnschedulable(object) && !isSystemObject(object)) : [],
     peers: [...new Set([...nodes, ...others])].filter((name) => name !== node && serves(name)),
     service,
   };

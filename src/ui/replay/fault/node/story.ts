@@ -6,15 +6,18 @@ import type { Note } from '../../../shapes/poses/pose.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { Health } from '../health.ts';
 import { compareTrips, renewalsOf } from '../latency.ts';
+import { machineChangeOf } from '../machines.ts';
 import { noteOf, openingOf } from '../opening.ts';
 import type { Gauge, Meter, Shot, TrialRecord, View } from '../view.ts';
+import { aftermathSteps } from './aftermath.ts';
+import { arrivalSteps } from './arrival-steps.ts';
 import { podChangesOf } from './changes.ts';
 import { clockSteps } from './clock-steps.ts';
 import { flowsOf, trialEvidenceOf } from './flows.ts';
 import { diskSteps, runtimeSteps, silenceOf, silenceSteps } from './outage-steps.ts';
 import { recoverySteps, slowSteps } from './recovery-steps.ts';
 import { type Site, trialKindOf } from './site.ts';
-import { nodeKeyOf, Script, type Stage, type Step } from './stage.ts';
+import { keysOf, nodeKeyOf, Script, type Stage, type Step } from './stage.ts';
 import type { Named } from './texts.ts';
 import { isSlowing, networkSteps, podSteps, recordsOf, rulesSteps } from './traffic-steps.ts';
 
@@ -24,10 +27,12 @@ function reactionsOf(site: Site): readonly Step[] {
   const { subject, fault, isRepair, role, lostNode } = site;
   if (subject !== 'node') return { network: networkSteps, rules: rulesSteps, pod: podSteps }[subject](site);
   if (fault.kind === 'clock-skew') return clockSteps(site);
-  if (isRepair || fault.kind === 'restart') return recoverySteps(site);
+  if (isRepair) return arrivalSteps(site);
+  if (fault.kind === 'restart') return recoverySteps(site);
   if (fault.kind === 'disk-full') return diskSteps(site);
   if (isSlowing(site)) return slowSteps(site);
-  return lostNode === undefined && role === 'runtime' ? runtimeSteps(site) : silenceSteps(site);
+  const steps = lostNode === undefined && role === 'runtime' ? runtimeSteps(site) : silenceSteps(site);
+  return [...steps, ...aftermathSteps(site, (steps.at(-1) as Step).atUs)];
 }
 
 /** The second line says what the first picture shows. Faults of machines and links have their own. */
@@ -105,7 +110,7 @@ function viewOf(site: Site, stage: Stage, us: number, mark: Note | undefined): V
   } = stage;
   // A name stands for the Pod that had it when the fault began, unless the step is about a later one.
   const uids = new Map([
-    ...pods.map(({ key, object }) => [key, object.metadata.uid] as const),
+    ...[...site.waiting, ...pods].map(({ key, object }) => [key, object.metadata.uid] as const),
     ...(stage.uids ?? []),
   ]);
   const meter = meterOf(site, us);
@@ -148,7 +153,7 @@ export function nodeShots(site: Site): readonly Shot[] {
       what,
       why: own ? citedText(`replay.node.${own}.why`) : why,
       stage: {
-        records: recordsOf(site),
+        records: [...recordsOf(site), ...(machineChangeOf(action) ? keysOf(site.waiting) : [])],
         ...(site.lostNode !== undefined && silenceOf(site, action.atUs)),
       },
     },

@@ -1,0 +1,101 @@
+/** A node joins the cluster or returns to it, and takes the Pods that were Pending. */
+import { isPodReady } from '../../../../kube/pods/pod-status.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { countOf } from '../../../../protocol/cited-text.ts';
+import { stored } from '../../../../protocol/evidence.ts';
+import { schedulingCyclesOf } from '../../../narration/decision/cycles.ts';
+import type { ReplayStep } from '../../../narration/story-step.ts';
+import { schedulingMotions } from '../../../story/motions/schedule.ts';
+import { stepsOf } from '../../../story/steps.ts';
+import { machineChangeOf } from '../machines.ts';
+import { type Change, changedCountOf, changesOf, matching } from '../node-reactions.ts';
+import { writesOf } from '../observed.ts';
+import { SETTLE_IN_US } from './changes.ts';
+import { readyUsOf, recoverySteps } from './recovery-steps.ts';
+import type { Site } from './site.ts';
+import { keysOf, nodeKeyOf, Script, type Step } from './stage.ts';
+
+/** What has happened on the node to the Pods that were Pending. */
+function takenOf(site: Site): Readonly<Record<'bound' | 'started', readonly Change<Pod>[]>> {
+  const uids = new Set(site.waiting.map(({ object }) => object.metadata.uid));
+  const changes = changesOf<Pod>(site, 'pods/').filter(
+    ({ after }) => uids.has(after?.metadata.uid) && after?.spec.nodeName === site.node,
+  );
+  return {
+    bound: matching(changes, (pod) => pod?.spec.nodeName !== undefined),
+    started: matching(changes, (pod) => pod !== undefined && isPodReady(pod)),
+  };
+}
+
+function registrationSteps(site: Site): readonly Step[] {
+  const [script, key] = [new Script(site), nodeKeyOf(site.node)];
+  const created = writesOf(site, [key], site.endUs).find(({ verb }) => verb === 'create');
+  const stage = {
+    calls: [script.call('agent', 'apiserver', 'create')],
+    records: [key, ...keysOf(site.waiting)],
+    written: [key],
+  };
+  return created ? [script.step('registered', ['recovery', created.atUs], stage, ['registered', 'warning'])] : [];
+}
+
+function takingSteps(site: Site): readonly Step[] {
+  const [script, { bound, started }] = [new Script(site), takenOf(site)];
+  const records = [nodeKeyOf(site.node), ...keysOf(bound)];
+  const binding = {
+    calls: [script.call('scheduler', 'apiserver', 'bind'), script.call('apiserver', 'agent', 'watch')],
+    records,
+    written: keysOf(bound),
+    scheduler: script.note('picks', 'good'),
+  };
+  const start = { calls: [script.call('agent', 'apiserver', 'status')], records, written: keysOf(started) };
+  const stepOf = (name: 'bound' | 'started', changes: typeof bound, stage: typeof start, afterInUs: number) =>
+    changes.slice(-1).map(({ atUs }) =>
+      script.step(name, ['recovery', atUs + afterInUs], stage, ['back', 'good'], { n: changedCountOf(changes) }),
+    );
+  // The kubelet has had the watch event by then.
+  return [...stepOf('bound', bound, binding, SETTLE_IN_US / 10), ...stepOf('started', started, start, 0)];
+}
+
+function closingStep(site: Site, atUs: number): Step {
+  const { trace, waiting, node } = site;
+  const [script, { bound, started }] = [new Script(site), takenOf(site)];
+  const left = waiting.flatMap(({ key, object: { metadata } }) => {
+    const [now, last] = [atUs, site.endUs].map((us) => trace.objectAt(key, us)?.object as Pod | undefined);
+    return now && last && last.metadata.uid === metadata.uid && !last.spec.nodeName ? { key, object: now } : [];
+  });
+  const stage = { records: [nodeKeyOf(node), ...keysOf([...bound, ...left])], written: keysOf(bound) };
+  const when = ['outcome', atUs] as const;
+  const pending = countOf(left.map(({ key, object }) => stored(key, object)));
+  if (started.length < bound.length)
+    return script.step('unstarted', when, stage, ['unstarted', 'warning'], { n: changedCountOf(bound) });
+  if (bound.length > 0) {
+    const params = { n: changedCountOf(bound), pending };
+    return script.step('taken-in', when, stage, ['taken-in', left.length > 0 ? 'warning' : 'good'], params);
+  }
+  return left.length > 0
+    ? script.step('no-help', when, stage, ['no-help', 'warning'], { pending })
+    : script.step('joined', when, stage, ['joined', 'good']);
+}
+
+/** A node that only returns needs no further step, unless it takes a Pod. */
+export function arrivalSteps(site: Site): readonly Step[] {
+  const isNew = machineChangeOf(site.action) === 'added';
+  const taking = takingSteps(site);
+  const steps = [...(isNew ? registrationSteps(site) : []), ...recoverySteps(site), ...taking].toSorted(
+    (a, b) => a.atUs - b.atUs,
+  );
+  const hasClosing = taking.length > 0 || (isNew && readyUsOf(site) !== undefined);
+  return hasClosing ? [...steps, closingStep(site, (steps.at(-1) as Step).atUs + SETTLE_IN_US)] : steps;
+}
+
+/** The scheduler's new attempt for the first Pod that the node takes, as its close-up. */
+export function retrySteps(site: Site): readonly ReplayStep[] {
+  const { trace, action, endUs, t } = site;
+  const [first] = takenOf(site).bound;
+  if (first?.before === undefined) return [];
+  const cycle = schedulingCyclesOf(trace, first.key).findLast(
+    ({ decision: { startedAtUs } }) => startedAtUs >= action.atUs && startedAtUs <= first.atUs,
+  );
+  const motions = cycle ? schedulingMotions(trace, cycle, first.before, true) : [];
+  return stepsOf({ trace, action, untilUs: endUs, writes: [] }, motions, t);
+}

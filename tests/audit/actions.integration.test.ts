@@ -1,0 +1,115 @@
+import { describe, expect, test } from 'vitest';
+import type { Action } from '../../src/protocol/action.ts';
+import { textsOf } from '../../src/ui/diagram/testing/frame-problems.ts';
+import { loadCatalog } from '../../src/ui/kit/catalog.ts';
+import { translatorFor } from '../../src/ui/kit/i18n.ts';
+import { actionStory } from '../../src/ui/replay/action-story.ts';
+import { type Improvisation, IMPROVISATIONS, improvise } from '../../src/ui/replay/testing/improvisations.ts';
+import { storyProblems } from '../../src/ui/scene/testing/story-problems.ts';
+import { auditPictures, problemsOf, storyPicturesOf } from './held-frames.ts';
+
+await loadCatalog('zh-CN');
+
+const [en, zh] = [translatorFor('en'), translatorFor('zh-CN')];
+
+type Name = keyof typeof IMPROVISATIONS;
+
+/** Checks what every story promises. Returns one line for each step: its title, caption, picture and ending. */
+function tell(improvisation: Improvisation): string {
+  const run = improvise(improvisation);
+  const pictures = storyPicturesOf(run, run.action);
+  expect(pictures.at(-1)?.step.ending).toBeDefined();
+  expect(problemsOf(auditPictures(run.trace, pictures))).toEqual([]);
+  for (const t of [en, zh]) expect(storyProblems(actionStory(run.trace, run.action, t), t)).toEqual([]);
+  return pictures
+    .map(({ step: { what, why, ending = '' }, frame }) =>
+      [en.say(what), en.say(why), ...textsOf(frame), `[${ending}]`].join(' | '),
+    )
+    .join('\n');
+}
+
+describe('every kind of action has a story with an ending', () => {
+  const session = 't1';
+  const url = 'https://raw.githubusercontent.com/example/app/main/settings.yaml';
+  const text = '{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}';
+  const KINDS: Readonly<Record<Action['kind'], Improvisation>> = {
+    kubectl: { moves: ['kubectl create configmap settings'] },
+    download: {
+      moves: [
+        { kind: 'kubectl', session, line: `kubectl apply -f ${url}`, downloadKey: 1 },
+        1,
+        { kind: 'download', session, url, result: { status: 200, text } },
+      ],
+    },
+    editor: {
+      moves: [
+        { kind: 'kubectl', session, line: 'vi notes.txt', hasEditor: true },
+        1,
+        { kind: 'editor', session, save: { path: '/root/notes.txt', text }, closes: true },
+      ],
+    },
+    interrupt: { moves: ['kubectl get pods --watch', 1, { kind: 'interrupt', session }] },
+    http: IMPROVISATIONS['real-write'],
+    'http-cancel': IMPROVISATIONS['real-cancel'],
+    traffic: IMPROVISATIONS['traffic-stop'],
+    dashboard: IMPROVISATIONS['dashboard-sign-out'],
+    fault: { moves: ['stop kube-scheduler'] },
+    heal: { moves: ['stop kube-scheduler', { kind: 'heal', fault: 1 }] },
+    'heal-all': IMPROVISATIONS['two-repairs'],
+    'add-machine': { moves: [{ kind: 'add-machine', machine: 'node-4' }] },
+    'remove-machine': IMPROVISATIONS['remove-empty-node'],
+    faults: IMPROVISATIONS['two-faults'],
+  };
+
+  test.each(Object.entries(KINDS))('%s', (kind, improvisation) => {
+    const last = improvisation.moves.at(-1);
+    if (typeof last === 'object') expect(last.kind).toBe(kind);
+    expect(tell(improvisation)).toMatch(/\[(?:done|waits|refused)\]$/);
+  });
+});
+
+/** `.*` stays within a step, and `[^]*` goes on to later ones. */
+const STORIES: Readonly<Partial<Record<Name, RegExp>>> = {
+  'add-node': /registers.*\n.*as Ready.*\n.*no Pod was waiting.*\[done\]$/,
+  'add-node-for-pod':
+    /registers.*\n.*as Ready.*\nFilter: feed.*\n.*binds.*\n.*starts.*\n.*now runs on node-4.*\[done\]$/,
+  'add-node-in-vain': /still Pending.*huge.*\[waits\]$/,
+  'add-before-delete': /now runs on node-4.*feed.*\[done\]$/,
+  'remove-node': /^You remove[^]*NotReady[^]*evicted.*\nA new Pod starts.*removed.*\[waits\]$/,
+  'remove-then-delete-node': /Node node-2 is deleted.*\[done\]$/,
+  'power-on': /deletes the evicted Pod’s record[^]*back in service.*\[done\]$/,
+  'power-on-early': /starts the containers[^]*back in service.*\[done\]$/,
+  'power-on-for-pod': /as Ready[^]*binds[^]*now runs on node-2.*\[done\]$/,
+  'traffic-start': /20 requests.*\nThe requests are answered.*\[done\]$/,
+  'traffic-refused': /20 requests.*\nThe requests fail.*ECONNREFUSED.*\[waits\]$/,
+  'real-read': /^kubectl asks for the Pods/,
+  'real-refusal': /404.*\[refused\]$/,
+  'program-write': /creates Pod web, and the Pod is running.*\[done\]$/,
+  'dashboard-list': /3 Pod records.*\[done\]$/,
+  'dashboard-scale': /from 3 to 4, and 4 Pods are running.*\[done\]$/,
+  'dashboard-refusal': /403.*\[refused\]$/,
+  'delete-for-pod': /\nkubectl deletes Pod job-a\. \| .*feed, which was Pending.*\[done\]$/,
+  'scale-for-pod': /from 3 to 2, and 2 Pods are running\. \| .*feed, which was Pending.*\[done\]$/,
+  'uncordon-for-pod': /\nkubectl uncordons Node node-2\. \| .*feed, which was Pending.*\[done\]$/,
+  'untaint-for-pod': /\nkubectl changes Node node-2\. \| .*feed, which was Pending.*\[done\]$/,
+  'delete-after-add': /^kubectl marks 3 Pods[^]*new Pods replace them.*\[done\]$/,
+  'delete-while-off': /stays Terminating, because .*no power.*3 of 3 Pods are ready.*\[waits\]$/,
+  'off-bare-pods': /evicted.*\nNothing replaces 2 Pods.*\[waits\]$/,
+  'off-deployment': /\nA new Pod starts on another node.*\[waits\]$/,
+  'off-without-room': /\nThe replacement Pod stays Pending.*\[waits\]$/,
+  'off-then-delete': /\nA new Pod starts on another node.*replaces 1 Pod.*\[waits\]$/,
+  'off-then-delete-lost': /no Pod is left to evict.*Terminating.*\[waits\]$/,
+  'off-then-scale-up': /\nA new Pod starts on another node.*replaces 1 Pod.*\[waits\]$/,
+  'off-then-scale-early': /\n2 application Pods tolerate.*\n2 new Pods start.*\[waits\]$/,
+  'off-then-scale-down': /no Pod is left to evict.*\[waits\]$/,
+  'delete-served-pod': /lists 2 ready.*mark it not ready[^]*lists 3 ready.*1 more is Ready \| list its address/,
+};
+
+test.each(Object.entries(STORIES))('the story of %s', (name, story) => {
+  expect(tell(IMPROVISATIONS[name as Name])).toMatch(story);
+});
+
+test('a deletion that waits for a node without power does not use up two minutes', () => {
+  const { trace, action } = improvise(IMPROVISATIONS['delete-while-off']);
+  expect(actionStory(trace, action, en).at(-1)?.standUs).toBeLessThan(action.atUs + 10_000_000);
+});
