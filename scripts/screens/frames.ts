@@ -127,7 +127,8 @@ const podSheets = (names: readonly string[]): readonly Sheet[] =>
 function actionSheets(names: readonly string[]): readonly Sheet[] {
   const all = new Map<string, Improvisation>(Object.entries(IMPROVISATIONS));
   return (names.length > 0 ? names : [...all.keys()]).map((name) => {
-    const example = all.get(name) ?? exitWithUsage(COMMAND, `The actions are: ${[...all.keys()].join(', ')}.`);
+    const example =
+      all.get(name) ?? exitWithUsage(COMMAND, `The actions are: ${[...all.keys()].join(', ')}.`);
     return [
       `action-${name}`,
       () => {

@@ -70,10 +70,11 @@ describe('every kind of action has a story with an ending', () => {
 
 /** `.*` stays within a step, and `[^]*` goes on to later ones. */
 const STORIES: Readonly<Partial<Record<Name, RegExp>>> = {
-  'add-node': /registers.*\n.*as Ready.*\n.*no Pod was waiting.*\[done\]$/,
+  'add-node': /registers.*\n.*is Ready.*\n.*no Pod was waiting.*\[done\]$/,
   'add-node-for-pod':
-    /registers.*\n.*as Ready.*\nFilter: feed.*\n.*binds.*\n.*starts.*\n.*now runs on node-4.*\[done\]$/,
+    /registers.*\n.*is Ready.*\nFilter: feed.*\n.*binds.*\n.*starts.*\n.*now runs on node-4.*\[done\]$/,
   'add-node-in-vain': /still Pending.*huge.*\[waits\]$/,
+  'add-node-unscheduled': /registers[^]*still Pending.*scheduler .*not working.*\[waits\]$/,
   'add-before-delete': /now runs on node-4.*feed.*\[done\]$/,
   'remove-node': /^You remove[^]*NotReady[^]*evicted.*\nA new Pod starts.*removed.*\[waits\]$/,
   'remove-then-delete-node': /Node node-2 is deleted.*\[done\]$/,
@@ -82,18 +83,20 @@ const STORIES: Readonly<Partial<Record<Name, RegExp>>> = {
   'power-on-for-pod': /as Ready[^]*binds[^]*now runs on node-2.*\[done\]$/,
   'traffic-start': /20 requests.*\nThe requests are answered.*\[done\]$/,
   'traffic-refused': /20 requests.*\nThe requests fail.*ECONNREFUSED.*\[waits\]$/,
+  'traffic-hanging': /Some of the requests get no response.*\[waits\]$/,
   'real-read': /^kubectl asks for the Pods/,
   'real-refusal': /404.*\[refused\]$/,
   'program-write': /creates Pod web, and the Pod is running.*\[done\]$/,
-  'dashboard-list': /3 Pod records.*\[done\]$/,
-  'dashboard-scale': /from 3 to 4, and 4 Pods are running.*\[done\]$/,
-  'dashboard-refusal': /403.*\[refused\]$/,
+  'dashboard-list': /GET request, and answers with 200.*headlamp.*\[done\]$/,
+  'dashboard-scale': /headlamp scales Deployment api from 3 to 4, and 4 Pods are running.*\[done\]$/,
+  'dashboard-refusal': /Authorization fails.*\[refused\]$/,
   'delete-for-pod': /\nkubectl deletes Pod job-a\. \| .*feed, which was Pending.*\[done\]$/,
   'scale-for-pod': /from 3 to 2, and 2 Pods are running\. \| .*feed, which was Pending.*\[done\]$/,
   'uncordon-for-pod': /\nkubectl uncordons Node node-2\. \| .*feed, which was Pending.*\[done\]$/,
   'untaint-for-pod': /\nkubectl changes Node node-2\. \| .*feed, which was Pending.*\[done\]$/,
   'delete-after-add': /^kubectl marks 3 Pods[^]*new Pods replace them.*\[done\]$/,
   'delete-while-off': /stays Terminating, because .*no power.*3 of 3 Pods are ready.*\[waits\]$/,
+  'delete-after-removal': /stays Terminating, because .*\[waits\]$/,
   'off-bare-pods': /evicted.*\nNothing replaces 2 Pods.*\[waits\]$/,
   'off-deployment': /\nA new Pod starts on another node.*\[waits\]$/,
   'off-without-room': /\nThe replacement Pod stays Pending.*\[waits\]$/,
@@ -102,7 +105,8 @@ const STORIES: Readonly<Partial<Record<Name, RegExp>>> = {
   'off-then-scale-up': /\nA new Pod starts on another node.*replaces 1 Pod.*\[waits\]$/,
   'off-then-scale-early': /\n2 application Pods tolerate.*\n2 new Pods start.*\[waits\]$/,
   'off-then-scale-down': /no Pod is left to evict.*\[waits\]$/,
-  'delete-served-pod': /lists 2 ready.*mark it not ready[^]*lists 3 ready.*1 more is Ready \| list its address/,
+  'delete-served-pod':
+    /lists 2 ready.*mark it not ready[^]*lists 3 ready.*1 more is Ready \| list its address/,
 };
 
 test.each(Object.entries(STORIES))('the story of %s', (name, story) => {

@@ -30,7 +30,7 @@ import { isWatchEvent, writesOf } from '../cluster-model/objects/writes.ts';
 import { faultStory } from './fault/fault-story.ts';
 import { incidentOf } from './fault/incident.ts';
 import { plainSteps, untypedCommand } from './other-actions.ts';
-import { isIncident, SETTLE_IN_US, storyEndOf } from './story-end.ts';
+import { isIncident, originOf, SETTLE_IN_US, storyEndOf } from './story-end.ts';
 import { trafficStory } from './traffic-story.ts';
 
 function episodeOf(trace: TraceWindow, action: NoteEvent): Episode {
@@ -162,7 +162,8 @@ const hasAftermath = ({ writes }: Episode, motions: readonly Motion[]): boolean 
   motions.some((motion) => motion.writes.some((write) => isForced(write) || !writes.includes(write)));
 
 /** Writes become motions, and every other exchange gets the picture of its kind. */
-export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate): readonly ReplayStep[] {
+export function actionStory(trace: TraceWindow, note: NoteEvent, t: Translate): readonly ReplayStep[] {
+  const action = originOf(trace, note);
   if (isIncident(action)) return faultStory(incidentOf(trace, action), t);
   if (action.part === CLIENTS) return trafficStory(trace, action, t);
   const episode = episodeOf(trace, action);

@@ -101,7 +101,12 @@ export function endingOfCommand({
   exchanges,
 }: Command): Pick<ReplayStep, 'ending' | 'concerns'> {
   // A real client's exit code is not in the trace.
-  if (exit === null && prompt.source === '' && exchanges.at(-1)?.kind === 'rejected') return { ending: 'refused', concerns: [] };
+  if (
+    exit === null &&
+    prompt.source === '' &&
+    exchanges.some(({ kind }) => kind === 'rejected' || kind === 'unanswered')
+  )
+    return { ending: 'refused', concerns: [] };
   const hasFailed =
     exit !== null && exit.text !== '0' && exit.text !== '130' && exchanges.at(-1)?.kind !== 'review';
   return hasFailed

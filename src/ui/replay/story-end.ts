@@ -13,6 +13,17 @@ export const SETTLE_IN_US = QUIET_IN_US;
 
 export const isIncident = ({ code }: NoteEvent): boolean => code === 'root.fault' || isMachineNote(code);
 
+/** A download or a save in the editor continues a command, and shares its story. */
+export function originOf(trace: TraceWindow, note: NoteEvent): NoteEvent {
+  const session = note.params['editor'];
+  if (session === undefined) return note;
+  const prompt = trace
+    .logsOf(String(session), note.atUs)
+    .findLast(({ id, stream }) => stream === 'prompt' && id < note.id);
+  const origin = prompt && trace.eventById(prompt.cause);
+  return origin?.kind === 'note' ? origin : note;
+}
+
 /** An action outside the terminal has no exit code. It is over once its write has been answered. */
 const untypedProgressOf = (trace: TraceWindow, action: NoteEvent): Progress => ({
   exitUs: Number.POSITIVE_INFINITY,
@@ -26,7 +37,8 @@ const untypedProgressOf = (trace: TraceWindow, action: NoteEvent): Progress => (
 });
 
 /** Infinite while the trace does not show yet where the story ends. */
-export function storyEndOf(trace: TraceWindow, action: NoteEvent): number {
+export function storyEndOf(trace: TraceWindow, note: NoteEvent): number {
+  const action = originOf(trace, note);
   if (isIncident(action)) return incidentOf(trace, action).endUs;
   if (action.part === CLIENTS) return trafficEndOf(trace, action);
   const prompt = trace

@@ -32,20 +32,35 @@ export function trafficEndOf(trace: TraceWindow, { id, atUs, code }: NoteEvent):
   return Math.min(atUs + TRIAL_IN_US, Math.max(atUs, (next?.atUs ?? Number.POSITIVE_INFINITY) - 1));
 }
 
-function outcomeShot(trace: TraceWindow, action: NoteEvent, us: number, entry: readonly Flow[], t: Translate): Shot {
-  const [name, tone] = VERDICTS[trafficHealthAt(trace, us)];
-  const code = clientsAt(trace, us)?.recent.findLast(isFailedOutcome) ?? PENDING;
+function outcomeShot(
+  trace: TraceWindow,
+  action: NoteEvent,
+  us: number,
+  entry: readonly Flow[],
+  t: Translate,
+): Shot {
+  const { recent = [], waiting = 0, perSecond = 0 } = clientsAt(trace, us) ?? {};
+  const health = trafficHealthAt(trace, us);
+  // Requests to a dead Pod only pile up, until they time out long after the story.
+  const isPilingUp = health === 'ok' && waiting > Math.max(1, perSecond / 4);
+  const [name, tone] = VERDICTS[isPilingUp ? 'degraded' : health];
+  const code = recent.findLast(isFailedOutcome) ?? PENDING;
   const byPod = new Map(userRequestsOf({ trace, action }, us).map(({ key, evidence }) => [key, evidence]));
   const verb = t('replay.fault.request');
-  const served = [...byPod].slice(0, PODS_MAX).map(([key, evidence]) => ({ stops: [USERS, podId(key)], verb, evidence }));
+  const served = [...byPod]
+    .slice(0, PODS_MAX)
+    .map(([key, evidence]) => ({ stops: [USERS, podId(key)], verb, evidence }));
   const isSilent = code === PENDING;
   const text = t(`replay.fault.${name}.traffic`, { code, isSilent: Number(isSilent) });
   return {
-    ...caption(name, name, { code: fact(code, stateOf(CLIENTS, us)), isSilent }),
+    ...caption(name, name, { isSilent }),
     atUs: us,
     chapter: 'outcome',
     picture: {
-      flows: served.length > 0 ? served : entry.map((flow) => ({ ...flow, ...(tone === 'bad' && { fate: 'lost' }) })),
+      flows:
+        served.length > 0
+          ? served
+          : entry.map((flow) => ({ ...flow, ...(tone === 'bad' && { fate: 'lost' }) })),
       verdict: { text, tone },
     },
   };
@@ -54,7 +69,9 @@ function outcomeShot(trace: TraceWindow, action: NoteEvent, us: number, entry: r
 export function trafficStory(trace: TraceWindow, action: NoteEvent, t: Translate): readonly ReplayStep[] {
   const untilUs = Math.min(trafficEndOf(trace, action), trace.frontierUs);
   const n = clientsAt(trace, action.atUs)?.perSecond ?? 0;
-  const first = hopsOf({ trace, action }, untilUs).find(({ from, role }) => from === CLIENTS && role === 'request');
+  const first = hopsOf({ trace, action }, untilUs).find(
+    ({ from, role }) => from === CLIENTS && role === 'request',
+  );
   const sent = n > 0 && first && nodeOf(first.to) !== '' ? [first] : [];
   const flows = sent.map((hop) => ({
     stops: [USERS, hop.to],
@@ -62,7 +79,12 @@ export function trafficStory(trace: TraceWindow, action: NoteEvent, t: Translate
     evidence: observed(hop),
   }));
   const said = caption('traffic', 'traffic', { n: fact(n, stateOf(CLIENTS, action.atUs)) });
-  const opening: Shot = { ...said, atUs: sent[0]?.atUs ?? action.atUs, chapter: 'action', picture: { flows } };
+  const opening: Shot = {
+    ...said,
+    atUs: sent[0]?.atUs ?? action.atUs,
+    chapter: 'action',
+    picture: { flows },
+  };
   const stopped = { text: t('replay.fault.stopped.traffic'), tone: 'good' } as const;
   const shots =
     n > 0

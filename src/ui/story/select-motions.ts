@@ -140,7 +140,8 @@ function explainer(
 ): (group: Writes, reached: ReadonlySet<Write>) => readonly Motion[] {
   const { trace, writes } = episode;
   const ownPod = ownPodOf(writes);
-  const followed = ownPod ?? writes.find(({ effect }) => effect === 'unschedulable') ?? freedPodsOf(writes)[0];
+  const followed =
+    ownPod ?? writes.find(({ effect }) => effect === 'unschedulable') ?? freedPodsOf(writes)[0];
   const given = new Set<string>();
   const once = (name: string, motions: readonly Motion[]) =>
     given.has(name) || motions.length === 0 ? [] : given.add(name) && motions;

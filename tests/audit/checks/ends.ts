@@ -6,6 +6,7 @@ import type { Item, Point, Problem, Rect, Wire } from './input.ts';
 import { type Names, namesOfBox, partiesOf } from './parties.ts';
 import { type Check, isCard, type Picture } from './picture.ts';
 
+const FOLDED_RECORDS = 'record:folded';
 const TOUCHING_IN_PX = 3;
 /** An arrow often stops short of its box. */
 const GAP_MAX_IN_PX = 14;
@@ -31,6 +32,12 @@ const isOnWire = (at: Point, { points }: Wire): boolean =>
 
 /** The innermost boxes whose edge the point is at, or else the one that it is in. */
 function boxesAt(at: Point, picture: Picture): readonly Item[] {
+  // A row of folded records has no outline. An arrow at its edge means its sheets, not the card below it.
+  const row = picture.frame.items.find(
+    ({ id, rect }) => id === FOLDED_RECORDS && Math.abs(distanceTo(at, rect)) <= TOUCHING_IN_PX,
+  );
+  if (row)
+    return picture.frame.items.filter((item) => isCard(item) && picture.ancestorsOf(item).includes(row));
   const boxes = picture.frame.items.filter(
     (item) =>
       (item.paint ?? item.target) &&

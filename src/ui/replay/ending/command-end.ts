@@ -5,7 +5,7 @@
  */
 import type { EventId } from '../../../protocol/ids.ts';
 import type { NoteEvent } from '../../../protocol/trace.ts';
-import { isStranded } from '../../cluster-model/objects/stranded.ts';
+import { isStranded } from '../../cluster-model/objects/machines.ts';
 import { WriteReader } from '../../cluster-model/objects/writes.ts';
 import { notesOfCommand } from '../../trace/command-notes.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';

@@ -12,7 +12,7 @@ import type { ContainerRow, ProbeRow } from '../../../protocol/view-state.ts';
 import { isFailing, isRestart, isUnschedulable } from '../../cluster-model/objects/effect.ts';
 import { ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
-import { isStranded } from '../../cluster-model/objects/stranded.ts';
+import { isStranded } from '../../cluster-model/objects/machines.ts';
 import { containersAt, probedContainersOf } from '../../story/motions/probe.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { isAhead, isMoving, lastWriteUs, type Moment, type Touched } from './moment.ts';

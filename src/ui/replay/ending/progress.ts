@@ -36,11 +36,13 @@ export function progressOf(trace: TraceWindow, action: NoteEvent, prompt: LogEve
   const hasJob = hasBackgroundJob(prompt, logs);
   const calls = lazy(() => (readCommand(trace, action)?.exchanges ?? []).flatMap(({ allCalls }) => allCalls));
   const hasOpen = (us: number, isMeant: (call: Call) => boolean) =>
-    calls().filter(isMeant).some(
-      ({ kind, request }) =>
-        request.atUs <= us &&
-        (kind === 'port-forward' || (trace.answerOf(request.id)?.atUs ?? Number.POSITIVE_INFINITY) > us),
-    );
+    calls()
+      .filter(isMeant)
+      .some(
+        ({ kind, request }) =>
+          request.atUs <= us &&
+          (kind === 'port-forward' || (trace.answerOf(request.id)?.atUs ?? Number.POSITIVE_INFINITY) > us),
+      );
   const waitsForUser = (us: number) =>
     viewStateDetailOf(trace.viewStateAt(KUBECTL, us), 'kubectl')?.sessions.some(
       ({ id, editor, download }) => id === prompt.source && (editor ?? download) !== undefined,

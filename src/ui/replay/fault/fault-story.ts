@@ -24,11 +24,7 @@ import { type Shot, type View } from './view.ts';
 const MOTION_IN_SECONDS = 3;
 
 /** A form plays all the time since the previous step. The other steps share one floor plan. */
-function stepsOfShots(
-  subject: FaultSubject,
-  shots: readonly Shot[],
-  t: Translate,
-): readonly ReplayStep[] {
+function stepsOfShots(subject: FaultSubject, shots: readonly Shot[], t: Translate): readonly ReplayStep[] {
   const drawn = shots.flatMap(({ atUs, picture }) =>
     'subjects' in picture ? [] : { us: atUs, view: picture },
   );
@@ -84,7 +80,11 @@ export function faultShots(
 }
 
 /** The last shot is the Outcome. */
-export function endedSteps(subject: FaultSubject, shots: readonly Shot[], t: Translate): readonly ReplayStep[] {
+export function endedSteps(
+  subject: FaultSubject,
+  shots: readonly Shot[],
+  t: Translate,
+): readonly ReplayStep[] {
   const last = shots.at(-1) as Shot;
   const steps = stepsOfShots(subject, shots.with(-1, { ...last, chapter: 'outcome' }), t);
   const { verdict, outages } = last.picture as View;
@@ -101,6 +101,7 @@ export function faultStory(incident: Incident, t: Translate): readonly ReplaySte
   const { subject, shots } = faultShots(incident, t);
   const steps = endedSteps(subject, shots, t);
   const retry = subject.site ? retrySteps(subject.site) : [];
-  const isApart = ({ atUs, standUs }: ReplayStep) => steps.every((step) => standUs < step.atUs || atUs > step.standUs);
+  const isApart = ({ atUs, standUs }: ReplayStep) =>
+    steps.every((step) => standUs < step.atUs || atUs > step.standUs);
   return [...steps, ...retry.filter(isApart)].toSorted((a, b) => a.atUs - b.atUs);
 }

@@ -9,7 +9,7 @@ import { machineFaultOn, partFaultOn } from '../../cluster-model/components/part
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { isRemovedAt } from './machines.ts';
+import { isRemovedAt } from '../../cluster-model/objects/machines.ts';
 import { nodeOf, partsWith, type Role, roleOf } from './roles.ts';
 
 /** In the order in which a request needs them. */
@@ -47,7 +47,11 @@ export class Health {
   works(part: PartId): boolean {
     const fault = partFaultOn(this.#trace, this.#us, part);
     const status = this.#trace.viewStateAt(part, this.#us)?.status ?? 'stopped';
-    return (fault === null || fault === 'slow') && status !== 'stopped' && !isRemovedAt(this.#trace, this.#us, nodeOf(part));
+    return (
+      (fault === null || fault === 'slow') &&
+      status !== 'stopped' &&
+      !isRemovedAt(this.#trace, this.#us, nodeOf(part))
+    );
   }
 
   leads(part: PartId): boolean {
@@ -177,7 +181,10 @@ export class Health {
   }
 
   #isOff(machine: string): boolean {
-    return partFaultOn(this.#trace, this.#us, `kubelet/${machine}`) === 'power-off' || isRemovedAt(this.#trace, this.#us, machine);
+    return (
+      partFaultOn(this.#trace, this.#us, `kubelet/${machine}`) === 'power-off' ||
+      isRemovedAt(this.#trace, this.#us, machine)
+    );
   }
 
   #isLinked(a: PartId, b: PartId): boolean {

@@ -17,7 +17,7 @@ import { evidenceAt } from '../../trace/evidence-at.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { isMachineNote } from '../../trace/machines.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { isSilentAt, machineChangeOf } from './machines.ts';
+import { isSilentAt, machineChangeOf } from '../../cluster-model/objects/machines.ts';
 import { cardOf, machineOf, nodeOf, podKeyOf, type Role, roleOf, ROLES } from './roles.ts';
 import { TIERS } from './view.ts';
 
@@ -105,6 +105,7 @@ function changedFaults({ trace, action }: Pick<Focus, 'trace' | 'action'>): read
 /** A restart and the fault of a message are never active, so only their note has them. It has no amounts. */
 function notedFault(action: NoteEvent): Fault {
   const { params } = action;
+  // A machine that is removed is like one that loses power, and a new one like one that is powered on.
   if (machineChangeOf(action)) return { kind: 'power-off', machine: String(params['machine']) };
   const { fault: kind, part, hop, a, b, offset = 0 } = params;
   const isOfMachine = kind === 'power-off' || kind === 'disk-full' || kind === 'clock-skew';
@@ -159,7 +160,9 @@ function endOf(incident: Omit<Incident, 'endUs'>): number {
       !isOutOfService(trace, action.atUs - 1, node),
   );
   const endsIt = ({ code, atUs, params }: NoteEvent) =>
-    (code === 'root.fault' || (isMachineNote(code) && nodes.includes(String(params['machine'])))) && atUs > action.atUs && (lost === undefined || !isOutOfService(trace, atUs, lost));
+    (code === 'root.fault' || (isMachineNote(code) && nodes.includes(String(params['machine'])))) &&
+    atUs > action.atUs &&
+    (lost === undefined || !isOutOfService(trace, atUs, lost));
   const isSilent = SILENT.has(fault.kind) && /^(?:etcd|apiserver|balancer)$/.test(role);
   const isLong = fault.kind === 'clock-skew' ? nodes.length > 0 || !isRepair : isSilent && !isRepair;
   const usual = isLong ? 'silence' : isProbed(incident) ? 'probes' : HORIZONS[role];

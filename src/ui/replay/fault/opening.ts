@@ -17,7 +17,7 @@ import type { Translate } from '../../kit/i18n.ts';
 import type { Note, Tone } from '../../shapes/poses/pose.ts';
 import { Health } from './health.ts';
 import { type Incident, isInPlane } from './incident.ts';
-import { machineChangeOf } from './machines.ts';
+import { machineChangeOf } from '../../cluster-model/objects/machines.ts';
 import { cardOf, nodeOf, partsWith, podKeyOf, roleOf, shortNameOf } from './roles.ts';
 import { caption, type Params } from './texts.ts';
 import { ELECTED, type Gauge, leaseRecord, type Shot, TIERS, type View } from './view.ts';
@@ -110,8 +110,6 @@ function captionOf(incident: Incident, t: Translate): Caption {
   const { fault, isRepair, count, link, role, nodes } = incident;
   const [{ repair }, params] = [KINDS[fault.kind], variablesOf(incident, t)];
   const several = isRepair ? 'repairs' : 'faults';
-  const change = machineChangeOf(incident.action);
-  if (change) return caption(change, change, params);
   if (count > 1) return caption(several, several, { n: faultCountOf(incident) });
   if (isRepair && repair) return caption(repair, repair, params);
   if (fault.kind === 'isolate' && link) return caption('off-network', 'off-network', params);
@@ -144,9 +142,13 @@ const GAUGES: Readonly<Partial<Record<string, Gauge>>> = {
   'disk-full': 'disk',
 };
 
+const chapterOf = ({ action, isRepair }: Incident): Shot['chapter'] =>
+  machineChangeOf(action) ? 'action' : isRepair ? 'repair' : 'fault';
+
 export function openingOf(incident: Incident, t: Translate): Shot {
   const { action, fault, isRepair, link, parts, nodes, count } = incident;
-  const [note, said] = [noteOf(incident, t), captionOf(incident, t)];
+  const [note, change] = [noteOf(incident, t), machineChangeOf(action)];
+  const said = change ? caption(change, change, variablesOf(incident, t)) : captionOf(incident, t);
   const ofMachine = nodes.length > 0 ? nodes.map((node) => `nodes/${node}`) : parts;
   const hit = 'machine' in fault ? ofMachine : parts;
   // Any other fault is active, and shows by itself.
@@ -156,7 +158,7 @@ export function openingOf(incident: Incident, t: Translate): Shot {
   return {
     ...said,
     atUs: action.atUs,
-    chapter: machineChangeOf(action) ? 'action' : isRepair ? 'repair' : 'fault',
+    chapter: chapterOf(incident),
     picture: {
       ...subjectViewOf(incident),
       marks: new Map(marked.map((key) => [key, mark])),

@@ -27,7 +27,8 @@ export const isNewPod = (
   (trace.objectAt(key, action.atUs)?.object as Pod | undefined)?.metadata.uid !== pod.metadata.uid;
 
 const createdUsOf = (trace: TraceWindow, key: string, pod: Pod): number =>
-  trace.objectHistory(key).find(({ object }) => (object as Pod | null)?.metadata.uid === pod.metadata.uid)?.atUs ?? 0;
+  trace.objectHistory(key).find(({ object }) => (object as Pod | null)?.metadata.uid === pod.metadata.uid)
+    ?.atUs ?? 0;
 
 interface PodChange {
   readonly key: string;
@@ -41,14 +42,16 @@ export function replacementsOf<Change extends PodChange>(
   lost: readonly (PodChange & { readonly before: Pod | undefined })[],
   candidates: readonly Change[],
 ): readonly Change[] {
-  const open = [...lost];
+  const open = lost.toSorted((a, b) => a.atUs - b.atUs);
   const seen = new Set<string | undefined>();
   return candidates.filter(({ key, after }) => {
     const owner = after && controllerOf(after)?.uid;
     if (after === undefined || owner === undefined || seen.has(after.metadata.uid)) return false;
     seen.add(after.metadata.uid);
     const createdUs = createdUsOf(trace, key, after);
-    const index = open.findIndex(({ before, atUs }) => before && controllerOf(before)?.uid === owner && atUs <= createdUs);
+    const index = open.findLastIndex(
+      ({ before, atUs }) => before && controllerOf(before)?.uid === owner && atUs <= createdUs,
+    );
     return index >= 0 && open.splice(index, 1).length > 0;
   });
 }

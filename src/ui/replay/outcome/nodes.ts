@@ -16,6 +16,7 @@ import {
   INK,
   inkOf,
   LINE,
+  noteBox,
   QUIET,
   type Scale,
   SMALL,
@@ -188,6 +189,14 @@ function rulesBox({ from, to, colour, isRemoved }: Rules, width: number, size: n
 const cordonMark = (name: string, { cluster }: Outcome, size: number): Child =>
   isCordoned(cluster.get(`nodes/${name}`)) && icon('barrier', size, TONES.warning);
 
+/** Only its icon, if the words have no room. */
+function faultMark(name: string, { cluster, t }: Outcome, width: number): Child {
+  const note = foldedNodeView(cluster, name, () => false, t).notes.find((one) => one.icon === 'fault');
+  if (note === undefined) return false;
+  const whole = noteBox(note, 13);
+  return whole.width <= width ? whole : icon('fault', 20, TONES.bad);
+}
+
 /** Beside the Pods of other apps, a generated name needs its app's. */
 function podsOn(name: string, stage: Stage | undefined, outcome: Outcome): readonly NodePod[] {
   const all = podsOf(stage, outcome);
@@ -259,7 +268,7 @@ function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scal
       SPACER,
       rules
         ? podsBox(pods, { width: width - title.width - 8, height: 24 }, 14)
-        : cordonMark(name, outcome, 20),
+        : faultMark(name, outcome, width - title.width) || cordonMark(name, outcome, 20),
     ),
     agentBox(name, names[0] ?? '', scale.label, isStop && !work && stopMark(stage, outcome, 18)),
   );

@@ -151,7 +151,13 @@ export function remainingClaimsOf({ cluster: { index }, cluster, writes }: Resul
 }
 
 /** What the command has touched, with its workloads and their Pods. A new label says nothing about health. */
-export function subjectsOf({ cluster, writes }: { readonly cluster: Snapshot; readonly writes: readonly Write[] }): readonly KeyedObject[] {
+export function subjectsOf({
+  cluster,
+  writes,
+}: {
+  readonly cluster: Snapshot;
+  readonly writes: readonly Write[];
+}): readonly KeyedObject[] {
   const changed = writes.filter(
     ({ effect, before, after }) =>
       effect !== 'update' || fieldChanges(before, after).some(({ path }) => !path.startsWith('metadata.')),

@@ -16,7 +16,7 @@ import { type Cited, type Evidence, observedAll, stored } from '../../../protoco
 import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.ts';
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { isStranded } from '../../cluster-model/objects/stranded.ts';
+import { isStranded } from '../../cluster-model/objects/machines.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { isKarmadaControlPlane, isPropagated } from '../../narration/story/karmada.ts';
@@ -131,11 +131,15 @@ const PROMPT_IN_US = 500_000;
 /** The user asked for these states, or they are no fault. */
 const INTENDED = /^(?:Paused|Suspended|Released|InsufficientPods)$|SchedulingDisabled/;
 
+function deletionTroubleOf({ key, object }: KeyedObject, { cluster }: Result): Trouble['name'] {
+  if (isStranded(cluster.trace, key, cluster.us)) return 'stranded';
+  return object.metadata.finalizers?.length ? 'finalizer' : 'ongoing';
+}
+
 function podTroubleOf(entry: KeyedObject, result: Result): Trouble['name'] | undefined {
   const pod = entry.object as Pod;
   const isOver = pod.status?.phase === 'Failed' && !result.writes.some(({ key }) => key === entry.key);
-  if (isStranded(result.cluster.trace, entry.key, result.cluster.us)) return 'stranded';
-  if (pod.metadata.deletionTimestamp) return pod.metadata.finalizers?.length ? 'finalizer' : 'ongoing';
+  if (pod.metadata.deletionTimestamp) return deletionTroubleOf(entry, result);
   if (pod.status?.phase === 'Succeeded' || isOver) return undefined;
   if (isFailing(pod)) return 'failing';
   if (newRestartsOf(entry, result) > 0) return 'restarted';
@@ -320,6 +324,7 @@ function titleOfFacts(facts: readonly Fact[], result: Result): readonly [Named<'
     name === 'updated' ||
     name === 'remaining' ||
     name === 'derived' ||
+    name === 'freed' ||
     name === 'superseded' ||
     // That fact counts only some of the deletions.
     (name === 'deleted' && facts.some((one) => one.name === 'superseded'))

@@ -78,7 +78,8 @@ const click = (operation: DashboardOperation, on = '', value = ''): Action => ({
 });
 
 function inDashboard(account: string, last: Action): Improvisation {
-  const bind = 'kubectl create clusterrolebinding ops --clusterrole=cluster-admin --serviceaccount=default:default';
+  const bind =
+    'kubectl create clusterrolebinding ops --clusterrole=cluster-admin --serviceaccount=default:default';
   const moves = [`${API}; ${bind}`, `kubectl create token ${account}`, click('sign-in'), last];
   return { preset: 'standard+dashboard', moves };
 }
@@ -111,6 +112,7 @@ export const IMPROVISATIONS = {
   'add-node': { moves: [API, ADD] },
   'add-node-for-pod': { moves: [FULL, FEED, ADD] },
   'add-node-in-vain': { moves: [sized('huge', '64'), ADD] },
+  'add-node-unscheduled': { moves: [FULL, FEED, 'stop kube-scheduler', ADD] },
   'remove-node': { moves: [API, REMOVE] },
   'remove-empty-node': { moves: [REMOVE] },
   'power-on': { moves: [API, OFF, { kind: 'heal', fault: 1 }] },
@@ -120,6 +122,7 @@ export const IMPROVISATIONS = {
   'two-repairs': { moves: [API, TWO_FAULTS, 70, 'heal'] },
   'traffic-start': { moves: [API, NODE_PORT, traffic(20)] },
   'traffic-refused': { moves: [API, traffic(20)] },
+  'traffic-hanging': { moves: [API, NODE_PORT, OFF, 1, traffic(20)] },
   'traffic-stop': { moves: [API, NODE_PORT, traffic(20), traffic(0)] },
   'real-read': { moves: [API, request('GET', PODS)] },
   'real-write': { moves: [request('POST', PODS, POD)] },
@@ -130,7 +133,9 @@ export const IMPROVISATIONS = {
   'dashboard-scale': inDashboard('default', click('scale', 'deployments.apps/default/api', '4')),
   'dashboard-refusal': inDashboard('viewer -n headlamp', click('delete', 'deployments.apps/default/api')),
   'dashboard-sign-out': inDashboard('default', click('sign-out')),
-  'delete-for-pod': { moves: [...['a', 'b', 'c'].map((id) => sized(`job-${id}`, '2500m')), FEED, 'kubectl delete pod job-a'] },
+  'delete-for-pod': {
+    moves: [...['a', 'b', 'c'].map((id) => sized(`job-${id}`, '2500m')), FEED, 'kubectl delete pod job-a'],
+  },
   'scale-for-pod': { moves: [FULL, FEED, 'kubectl scale deployment api --replicas=2'] },
   'uncordon-for-pod': { moves: [CORDON, FEED, 'kubectl uncordon node-2'] },
   'untaint-for-pod': {
@@ -139,6 +144,7 @@ export const IMPROVISATIONS = {
   'delete-after-add': { moves: [FULL, FEED, ADD, 1, 'kubectl delete pod -l app=api'] },
   'add-before-delete': { moves: [FULL, FEED, ADD, 1, 'kubectl delete pod -l app=api'], told: -2 },
   'delete-while-off': { moves: [API, OFF, 60, 'kubectl delete pod -l app=api'] },
+  'delete-after-removal': { moves: [API, REMOVE, 60, 'kubectl delete pod -l app=api'] },
   'off-bare-pods': { moves: [pinned('web'), pinned('db'), OFF] },
   'off-deployment': { moves: [API, OFF] },
   'off-then-delete': { moves: [API, OFF, 100, deleteOn('node-1')], told: 1 },

@@ -87,7 +87,12 @@ function withControllerReason(motion: Motion): Motion {
         controllers: {
           ...shot.controllers,
           inside: {
-            ...viewOf({ ...joint, reason: withGain(reason, motion.writes) }, cluster, t, observedAll(motion.writes.map(({ request }) => request))),
+            ...viewOf(
+              { ...joint, reason: withGain(reason, motion.writes) },
+              cluster,
+              t,
+              observedAll(motion.writes.map(({ request }) => request)),
+            ),
             isBrief: joint.isBrief,
           },
         },

@@ -69,6 +69,10 @@ function controllerOf(write: Write): string {
   return account === 'node-controller' && write.effect === 'mark' ? 'taint-eviction' : account;
 }
 
+/** The dashboard goes by its container's name, which is shorter than its Pod's. */
+export const clientNameOf = (part: PartId): string =>
+  part.startsWith('process/') ? part.slice(part.lastIndexOf('/') + 1) : partName(part);
+
 /** `actor` begins a sentence. `opens` puts the same name on the sender's card. */
 export function senderOf(
   write: Write,
@@ -78,7 +82,8 @@ export function senderOf(
   const place = placeOf(part);
   const evidence = observed(write.request);
   if (place !== 'controllers') {
-    const name = write.isOwn && isSentByHelm(write) ? 'Helm' : partName(part);
+    const name =
+      write.isOwn && isSentByHelm(write) ? 'Helm' : write.isOwn ? clientNameOf(part) : partName(part);
     return {
       actor: fact(t('stage.program', { name }), evidence),
       opens: place === 'client' ? { client: { name, part } } : {},

@@ -104,6 +104,12 @@ export const paramsOf = ({
 export const isKubeletWaiting = ({ params }: Reason): boolean =>
   WAITING_STAGES.test(String(params?.['stage']));
 
+/** The variant for a Service whose Pods are not all Ready. */
+function partlyReadyOf(reason: Reason): 'gained' | 'mixed' | 'unready' {
+  if (matchesOf(reason.saw) === 0) return 'unready';
+  return reason.params?.['gained'] !== undefined && terminatingCountOf(reason) > 0 ? 'gained' : 'mixed';
+}
+
 /** Of the rule's texts. Some rules have variants. */
 export function prefixOf(reason: Reason): string {
   const { rule, params = {}, wanted, saw } = reason;
@@ -111,9 +117,8 @@ export function prefixOf(reason: Reason): string {
   if (params['stage'] === 'create') return 'reason.containers.waiting';
   if (isKubeletWaiting(reason) || params['stage'] === 'final') return `reason.containers.${params['stage']}`;
   if (params['stage'] === 'published') return 'reason.endpoints.published';
-  if (params['gained'] !== undefined && terminatingCountOf(reason) > 0) return 'reason.endpoints.gained';
   if (rule === 'endpoints' && matchesOf(saw) < countOf(saw))
-    return `reason.endpoints.${matchesOf(saw) > 0 ? 'mixed' : 'unready'}`;
+    return `reason.endpoints.${partlyReadyOf(reason)}`;
   const hasSurplus = (rule === 'ordinals' || rule === 'pods') && countOf(saw) >= countOf(wanted);
   if (params['policy'] === 'Parallel' && !hasSurplus) return 'reason.ordinals.parallel';
   return `reason.${rule}${hasSurplus ? '.surplus' : ''}`;

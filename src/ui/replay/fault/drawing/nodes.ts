@@ -4,10 +4,7 @@ import { appOf, isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { type Cited, stored } from '../../../../protocol/evidence.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
-import {
-  machineFaultOn,
-  partFaultOn,
-} from '../../../cluster-model/components/part-fault.ts';
+import { machineFaultOn, partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER } from '../../../diagram/box.ts';
 import type { PlaceContents } from '../../../floor-plan/picture.ts';
 import {
@@ -34,7 +31,7 @@ import { blockLook, closedPod, podId, podInk, type PodLook, podTarget } from '..
 import { podViewOf } from '../../../story/poses/nodes.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { linesBox } from '../../parts/lines-box.ts';
-import { isRemovedAt, isSilentAt } from '../machines.ts';
+import { isRemovedAt, isSilentAt } from '../../../cluster-model/objects/machines.ts';
 import { type Entry, isAggregated, podsAt } from '../node/site.ts';
 import { isNewPod, neverRuns, podNameOf, wasSound } from '../pods.ts';
 import { nodeOf, podKeyOf, roleOf, shortNameOf } from '../roles.ts';
@@ -63,7 +60,8 @@ function sitePodsOf({ trace, us, site, health, uids, written = [] }: Context): r
 
 /** Beside a lost node, other commands may have created Pods too. */
 const isNews = (context: Context, { key, object }: Entry): boolean =>
-  isNewPod(context, key, object) && (context.site?.subject !== 'node' || context.written?.includes(key) === true);
+  isNewPod(context, key, object) &&
+  (context.site?.subject !== 'node' || context.written?.includes(key) === true);
 
 /** Those that the story names come first. A picture has only one Pod of each name. */
 function podsOn(context: Context, node: string): readonly CitedPod[] {
@@ -222,7 +220,9 @@ function daemonsOn({ site, visited, parts, fault }: Context, node: string): read
 function machineNoteOf(context: Context, node: string): Note | undefined {
   const { trace, us, marks, t } = context;
   const active = trace.faultsAt(us).findLast(({ fault }) => 'machine' in fault && fault.machine === node);
-  const removed = isRemovedAt(trace, us, node) ? ({ text: t('replay.fault.taken.label'), tone: 'bad' } as const) : undefined;
+  const removed = isRemovedAt(trace, us, node)
+    ? ({ text: t('replay.fault.taken.label'), tone: 'bad' } as const)
+    : undefined;
   return marks?.get(`nodes/${node}`) ?? removed ?? (active && faultNote(active.fault, t));
 }
 
@@ -248,7 +248,11 @@ function foldedBody(context: Context, node: string, width: number): readonly Chi
   const apps = new Set(site?.subject === 'node' ? site.pods.map(({ object }) => appOf(object).id) : []);
   const pods = podsOn(context, node).map((entry): PodView => {
     const isFresh = isNews(context, entry) && isPodReady(entry.object);
-    const role = isFresh ? 'subject' : visited.has(podId(entry.key)) || apps.has(appOf(entry.object).id) ? 'related' : 'other';
+    const role = isFresh
+      ? 'subject'
+      : visited.has(podId(entry.key)) || apps.has(appOf(entry.object).id)
+        ? 'related'
+        : 'other';
     const tag = isFresh ? t('replay.node.new.label') : undefined;
     return { ...podViewOf(entry, role, cluster), ...lookOf(context, entry), status: '', tag };
   });

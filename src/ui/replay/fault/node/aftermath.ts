@@ -36,12 +36,16 @@ export function aftermathSteps(site: Site, afterUs: number): readonly Step[] {
   if (unplaced.length > 0) {
     const stage = { ...stageOf([...lost, ...unplaced]), scheduler: script.note('no-fit', 'warning') };
     return [
-      script.step('unplaced', when(unplaced), stage, ['unplaced', 'warning'], { n: changedCountOf(unplaced) }),
+      script.step('unplaced', when(unplaced), stage, ['unplaced', 'warning'], {
+        n: changedCountOf(unplaced),
+      }),
     ];
   }
   const bare = lost.filter(({ after }) => after && !controllerOf(after));
   if (bare.length > 0)
-    return [script.step('unowned', when(bare), stageOf(bare), ['unowned', 'bad'], { n: changedCountOf(bare) })];
+    return [
+      script.step('unowned', when(bare), stageOf(bare), ['unowned', 'bad'], { n: changedCountOf(bare) }),
+    ];
   const ended = [...deleted, ...removed];
   const isEmptied = pods.length > 0 && lost.length === 0 && keysOf(ended).length === pods.length;
   return unknown && isEmptied

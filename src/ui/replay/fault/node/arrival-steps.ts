@@ -1,18 +1,21 @@
 /** A node joins the cluster or returns to it, and takes the Pods that were Pending. */
 import { isPodReady } from '../../../../kube/pods/pod-status.ts';
+import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { countOf } from '../../../../protocol/cited-text.ts';
 import { stored } from '../../../../protocol/evidence.ts';
+import { isUnschedulable } from '../../../cluster-model/objects/effect.ts';
 import { schedulingCyclesOf } from '../../../narration/decision/cycles.ts';
 import type { ReplayStep } from '../../../narration/story-step.ts';
 import { schedulingMotions } from '../../../story/motions/schedule.ts';
 import { stepsOf } from '../../../story/steps.ts';
-import { machineChangeOf } from '../machines.ts';
+import { machineChangeOf } from '../../../cluster-model/objects/machines.ts';
+import { Health } from '../health.ts';
 import { type Change, changedCountOf, changesOf, matching } from '../node-reactions.ts';
 import { writesOf } from '../observed.ts';
-import { SETTLE_IN_US } from './changes.ts';
+import { nodeChangesOf, SETTLE_IN_US } from './changes.ts';
 import { readyUsOf, recoverySteps } from './recovery-steps.ts';
-import type { Site } from './site.ts';
+import { podsAt, type Site } from './site.ts';
 import { keysOf, nodeKeyOf, Script, type Step } from './stage.ts';
 
 /** What has happened on the node to the Pods that were Pending. */
@@ -35,7 +38,9 @@ function registrationSteps(site: Site): readonly Step[] {
     records: [key, ...keysOf(site.waiting)],
     written: [key],
   };
-  return created ? [script.step('registered', ['recovery', created.atUs], stage, ['registered', 'warning'])] : [];
+  return created
+    ? [script.step('registered', ['recovery', created.atUs], stage, ['registered', 'warning'])]
+    : [];
 }
 
 function takingSteps(site: Site): readonly Step[] {
@@ -49,43 +54,63 @@ function takingSteps(site: Site): readonly Step[] {
   };
   const start = { calls: [script.call('agent', 'apiserver', 'status')], records, written: keysOf(started) };
   const stepOf = (name: 'bound' | 'started', changes: typeof bound, stage: typeof start, afterInUs: number) =>
-    changes.slice(-1).map(({ atUs }) =>
-      script.step(name, ['recovery', atUs + afterInUs], stage, ['back', 'good'], { n: changedCountOf(changes) }),
-    );
+    changes
+      .slice(-1)
+      .map(({ atUs }) =>
+        script.step(name, [name, atUs + afterInUs], stage, ['back', 'good'], { n: changedCountOf(changes) }),
+      );
   // The kubelet has had the watch event by then.
   return [...stepOf('bound', bound, binding, SETTLE_IN_US / 10), ...stepOf('started', started, start, 0)];
 }
 
 function closingStep(site: Site, atUs: number): Step {
-  const { trace, waiting, node } = site;
+  const { trace, node } = site;
   const [script, { bound, started }] = [new Script(site), takenOf(site)];
-  const left = waiting.flatMap(({ key, object: { metadata } }) => {
-    const [now, last] = [atUs, site.endUs].map((us) => trace.objectAt(key, us)?.object as Pod | undefined);
-    return now && last && last.metadata.uid === metadata.uid && !last.spec.nodeName ? { key, object: now } : [];
-  });
+  const left = podsAt(trace, atUs).filter(({ object }) => isUnschedulable(object) && !isSystemObject(object));
   const stage = { records: [nodeKeyOf(node), ...keysOf([...bound, ...left])], written: keysOf(bound) };
   const when = ['outcome', atUs] as const;
   const pending = countOf(left.map(({ key, object }) => stored(key, object)));
   if (started.length < bound.length)
-    return script.step('unstarted', when, stage, ['unstarted', 'warning'], { n: changedCountOf(bound) });
+    return script.step('unstarted', ['outcome', site.endUs], stage, ['unstarted', 'warning'], {
+      n: changedCountOf(bound),
+    });
   if (bound.length > 0) {
     const params = { n: changedCountOf(bound), pending };
     return script.step('taken-in', when, stage, ['taken-in', left.length > 0 ? 'warning' : 'good'], params);
   }
+  const isStopped = new Health(trace, atUs).outages([]).some(({ need }) => need === 'schedule');
   return left.length > 0
-    ? script.step('no-help', when, stage, ['no-help', 'warning'], { pending })
+    ? script.step('no-help', when, stage, ['no-help', 'warning'], { pending, isStopped })
     : script.step('joined', when, stage, ['joined', 'good']);
+}
+
+/** The scheduler does not wait for the NoExecute taint to go, so the report then comes before the end of the recovery. */
+function withEarlyReport(site: Site, steps: readonly Step[]): readonly Step[] {
+  const [{ ready }, readyUs, [first]] = [nodeChangesOf(site), readyUsOf(site), takenOf(site).bound];
+  if (!ready?.before || !first || readyUs === undefined || readyUs < first.atUs) return steps;
+  const script = new Script(site);
+  const stage = {
+    calls: [script.call('agent', 'apiserver', 'status')],
+    records: [ready.key, ...keysOf(site.waiting)],
+    written: [ready.key],
+  };
+  const report = script.step('reported', ['recovery', ready.atUs], stage, ['back', 'good']);
+  return [report, ...steps.filter(({ what }) => what.code !== 'replay.node.ready.what')];
 }
 
 /** A node that only returns needs no further step, unless it takes a Pod. */
 export function arrivalSteps(site: Site): readonly Step[] {
-  const isNew = machineChangeOf(site.action) === 'added';
+  const registration = machineChangeOf(site.action) ? registrationSteps(site) : [];
+  const [isNew, readyUs] = [registration.length > 0, readyUsOf(site)];
+  const own = [...registration, ...withEarlyReport(site, recoverySteps(site))];
   const taking = takingSteps(site);
-  const steps = [...(isNew ? registrationSteps(site) : []), ...recoverySteps(site), ...taking].toSorted(
-    (a, b) => a.atUs - b.atUs,
-  );
-  const hasClosing = taking.length > 0 || (isNew && readyUsOf(site) !== undefined);
-  return hasClosing ? [...steps, closingStep(site, (steps.at(-1) as Step).atUs + SETTLE_IN_US)] : steps;
+  const steps = [
+    ...own.map((step): Step => (isNew ? { ...step, chapter: 'join' } : step)),
+    ...taking,
+  ].toSorted((a, b) => a.atUs - b.atUs);
+  if (taking.length === 0 && !(isNew && readyUs !== undefined)) return steps;
+  const lastUs = Math.max(readyUs ?? 0, (steps.at(-1) as Step).atUs);
+  return [...steps, closingStep(site, Math.min(site.endUs, lastUs + SETTLE_IN_US))];
 }
 
 /** The scheduler's new attempt for the first Pod that the node takes, as its close-up. */

@@ -67,7 +67,11 @@ export function podChangesOf(site: Site): Readonly<Record<PodChange, readonly Ch
     restarted: staying.filter(({ before, after }) => restartsOf(after) > restartsOf(before)),
     unready: matching(staying, (pod) => !isReady(pod)),
     resumed: matching(staying, isReady),
-    replaced: replacementsOf(site, lost, matching(all, isReady).filter(({ after }) => after?.spec.nodeName !== node)),
+    replaced: replacementsOf(
+      site,
+      lost,
+      matching(all, isReady).filter(({ after }) => after?.spec.nodeName !== node),
+    ),
   };
 }
 

@@ -146,9 +146,11 @@ function holdSteps(site: Site): readonly Step[] {
 export function recoverySteps(site: Site): readonly Step[] {
   const [script, readyUs] = [new Script(site), readyUsOf(site)];
   const written = [nodeKeyOf(site.node), ...keysOf(podChangesOf(site).resumed)];
+  // A new Node may be Ready from its creation.
+  const isNew = nodeChangesOf(site).ready?.before === undefined;
   const stage = {
     calls: [script.call('agent', 'apiserver', 'status'), script.call('controllers', 'apiserver', 'untaint')],
-    records: [leaseKeyOf(site.node), ...written],
+    records: isNew ? [...written, ...keysOf(site.waiting)] : [leaseKeyOf(site.node), ...written],
     written,
     controller: { name: script.label('node-controller'), note: script.note('cleared', 'good') },
     scheduler: script.note('may-use', 'good'),
@@ -156,7 +158,9 @@ export function recoverySteps(site: Site): readonly Step[] {
   const steps = [
     ...listSteps(site, readyUs === undefined),
     ...podSteps(site),
-    ...(readyUs ? [script.step('ready', ['recovery', readyUs], stage, ['back', 'good'])] : []),
+    ...(readyUs
+      ? [script.step(isNew ? 'admitted' : 'ready', ['recovery', readyUs], stage, ['back', 'good'])]
+      : []),
     ...holdSteps(site),
   ];
   return steps.length > 0 ? steps.toSorted((a, b) => a.atUs - b.atUs) : [heartbeatStep(site, false)];

@@ -7,9 +7,10 @@ import { ANYONE } from '../../../../protocol/fault.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import { workersFirst } from '../../../cluster-model/nodes/workers-first.ts';
 import { isUnschedulable } from '../../../cluster-model/objects/effect.ts';
+import { machineChangeOf } from '../../../cluster-model/objects/machines.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { Health } from '../health.ts';
+import { Health, type Need } from '../health.ts';
 import type { Incident } from '../incident.ts';
 import { changesOf, matching } from '../node-reactions.ts';
 import { wasSound } from '../pods.ts';
@@ -109,7 +110,9 @@ function latecomersOf(incident: Incident): readonly Entry[] {
   return matching(changesOf<Pod>(incident, 'pods/'), (pod) => pod?.spec.nodeName === lostNode).flatMap(
     ({ key, after }) => {
       const namesake = trace.objectAt(key, action.atUs)?.object as Pod | undefined;
-      return after && !isSystemObject(after) && namesake?.spec.nodeName !== lostNode ? { key, object: after } : [];
+      return after && !isSystemObject(after) && namesake?.spec.nodeName !== lostNode
+        ? { key, object: after }
+        : [];
     },
   );
 }
@@ -119,7 +122,10 @@ export function siteOf(incident: Incident, t: Translate): Site | undefined {
   const { trace, action, fault, nodes, parts, role, count } = incident;
   const [subject, [node], us] = [subjectOf(incident), nodes, action.atUs - 1];
   if (subject === undefined || node === undefined || count > 1 || 'hop' in fault) return undefined;
-  if (new Health(trace, action.atUs).outages([]).some(({ need }) => need !== 'client')) return undefined;
+  // A machine joins without the scheduler too.
+  const isSpare = (need: Need) =>
+    need === 'client' || (need === 'schedule' && machineChangeOf(action) === 'added');
+  if (!new Health(trace, action.atUs).outages([]).every(({ need }) => isSpare(need))) return undefined;
   const all = podsAt(trace, us);
   const own = all.filter(({ key, object }) =>
     subject === 'pod'
@@ -145,8 +151,14 @@ export function siteOf(incident: Incident, t: Translate): Site | undefined {
     node,
     agent: (subject === 'rules' && here(role)) || `kubelet/${node}`,
     engine: (subject !== 'rules' && here('runtime')) || `kernel/${node}`,
-    pods: subject === 'node' || subject === 'network' ? [...own, ...latecomersOf(incident)] : [...sender, ...own].slice(0, 1),
-    waiting: subject === 'node' && incident.isRepair ? all.filter(({ object }) => isUnschedulable(object) && !isSystemObject(object)) : [],
+    pods:
+      subject === 'node' || subject === 'network'
+        ? [...own, ...latecomersOf(incident)]
+        : [...sender, ...own].slice(0, 1),
+    waiting:
+      subject === 'node' && incident.isRepair
+        ? all.filter(({ object }) => isUnschedulable(object) && !isSystemObject(object))
+        : [],
     peers: [...new Set([...nodes, ...others])].filter((name) => name !== node && serves(name)),
     service,
   };

@@ -6,7 +6,7 @@ import type { Note } from '../../../shapes/poses/pose.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { Health } from '../health.ts';
 import { compareTrips, renewalsOf } from '../latency.ts';
-import { machineChangeOf } from '../machines.ts';
+import { machineChangeOf } from '../../../cluster-model/objects/machines.ts';
 import { noteOf, openingOf } from '../opening.ts';
 import type { Gauge, Meter, Shot, TrialRecord, View } from '../view.ts';
 import { aftermathSteps } from './aftermath.ts';

@@ -1,6 +1,7 @@
-/** A machine that is removed is told like one that loses power, and a new one like one that is powered on. */
+/** Machines that join and leave, and nodes that the cluster cannot hear. */
+import type { Pod } from '../../../kube/types/pod.ts';
 import type { NoteEvent } from '../../../protocol/trace.ts';
-import { isKubeletUnreachable } from '../../cluster-model/components/part-fault.ts';
+import { isKubeletUnreachable } from '../components/part-fault.ts';
 import { isMachineNote } from '../../trace/machines.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 
@@ -17,3 +18,9 @@ export function isRemovedAt(trace: TraceWindow, us: number, machine: string): bo
 /** The cluster cannot hear the node's kubelet, whatever the stored Node says. */
 export const isSilentAt = (trace: TraceWindow, us: number, node: string): boolean =>
   isKubeletUnreachable(trace, us, `kubelet/${node}`) || isRemovedAt(trace, us, node);
+
+/** A Pod that stays Terminating, because its kubelet cannot confirm the deletion. */
+export function isStranded(trace: TraceWindow, key: string, us: number): boolean {
+  const pod = key.startsWith('pods/') ? (trace.objectAt(key, us)?.object as Pod | undefined) : undefined;
+  return pod?.metadata.deletionTimestamp !== undefined && isSilentAt(trace, us, pod.spec.nodeName ?? '');
+}
