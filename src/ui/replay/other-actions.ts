@@ -1,26 +1,25 @@
-/** The stories of actions that were not typed in a terminal, and that write nothing. */
+/** The stories of requests that were not typed in a terminal, and of actions that send none. */
 import { fact } from '../../protocol/cited-text.ts';
-import { observed, stateOf } from '../../protocol/evidence.ts';
+import { observed } from '../../protocol/evidence.ts';
 import type { HopEvent, LogEvent, NoteEvent, PhaseEvent } from '../../protocol/trace.ts';
 import { KUBECTL } from '../cluster-model/components/topology.ts';
 import { isApiRequest, isWatchEvent, nearestCause } from '../cluster-model/objects/writes.ts';
 import type { Translate } from '../kit/i18n.ts';
 import type { ReplayStep } from '../narration/story-step.ts';
-import { isMachineNote } from '../trace/machines.ts';
+import type { Note } from '../shapes/poses/pose.ts';
+import { podId } from '../shapes/things/pod.ts';
+import { clientNameOf } from '../story/motions/sender.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
-import { clientsAt } from '../trace/traffic/responses.ts';
-import { CLIENTS } from '../trace/traffic/traffic-log.ts';
 import { callOf } from '../cluster-model/messages/calls.ts';
 import type { Command } from './command/command.ts';
 import { NO_RUN } from './command/runs.ts';
-import { stepsOfShots } from './fault/fault-story.ts';
-import { hopsOf, writeFlows, writesOf } from './fault/observed.ts';
-import { nodeOf } from './fault/roles.ts';
+import { endedSteps } from './fault/fault-story.ts';
+import { podKeyOf } from './fault/roles.ts';
 import { caption } from './fault/texts.ts';
-import { type Shot, USERS } from './fault/view.ts';
+import type { Shot } from './fault/view.ts';
 
 /** The first request that the action itself led to. */
-function requestOf(trace: TraceWindow, action: NoteEvent, untilUs: number): HopEvent | undefined {
+export function requestOf(trace: TraceWindow, action: NoteEvent, untilUs: number): HopEvent | undefined {
   const isOwn = (request: HopEvent) =>
     nearestCause(trace, request, (event) => event.id <= action.id || isWatchEvent(event))?.id === action.id;
   return trace
@@ -31,19 +30,21 @@ function requestOf(trace: TraceWindow, action: NoteEvent, untilUs: number): HopE
 
 /** The request of a real client or of the dashboard, as a command whose output the trace does not have. */
 export function untypedCommand(trace: TraceWindow, action: NoteEvent, untilUs: number): Command | undefined {
-  const request = isMachineNote(action.code) ? undefined : requestOf(trace, action, untilUs);
+  const request = requestOf(trace, action, untilUs);
   if (request === undefined) return undefined;
   const phases = trace
     .phasesOf(request.to)
     .filter(({ subject }: PhaseEvent) => subject === `req ${request.id}`);
   const call = callOf(trace, request, phases);
+  // A read's picture needs the objects of the response, which the trace has only for kubectl.
+  if (call.kind === 'read' && request.from !== KUBECTL) return undefined;
   const text = String(action.params['line'] ?? `${request.verb} ${request.label}`);
   const prompt: LogEvent = { ...action, kind: 'log', source: '', stream: 'prompt', text };
   const program = call.facts?.program ?? '';
   const exchange = {
     kind: call.kind,
     program,
-    run: { ...NO_RUN, command: program || (text.trim().split(/\s/)[0] ?? '') },
+    run: { ...NO_RUN, command: (request.from === KUBECTL && program) || clientNameOf(request.from) },
     calls: [call],
     allCalls: [call],
     hops: [],
@@ -53,63 +54,38 @@ export function untypedCommand(trace: TraceWindow, action: NoteEvent, untilUs: n
   return { trace, action, prompt, output: [], exit: null, runs: [], exchanges: [exchange] };
 }
 
-type Picture = Omit<Shot, 'chapter'>;
-
-function machinePicture(trace: TraceWindow, action: NoteEvent, untilUs: number, t: Translate): Picture {
-  const name = String(action.params['machine']);
-  const change = action.code.endsWith('added') ? 'added' : 'taken';
-  const note = {
-    text: t(`replay.fault.${change}.label`),
-    tone: change === 'added' ? 'good' : 'bad',
-  } as const;
-  const keys = [`nodes/${name}`];
-  const writes = writesOf({ trace, action }, keys, untilUs).filter(({ verb }) => verb === 'create');
-  const picture = {
-    marks: new Map([[`nodes/${name}`, note]]),
-    flows: writeFlows(writes, keys, t),
-    records: keys,
-    written: keys,
-  };
-  const said = caption(change, change, { name: fact(name, observed(action)) });
-  return { ...said, atUs: writes[0]?.atUs ?? action.atUs, picture };
-}
-
-function shotOf(trace: TraceWindow, action: NoteEvent, untilUs: number, t: Translate): Picture {
-  const { code, part, atUs } = action;
-  if (isMachineNote(code)) return machinePicture(trace, action, untilUs, t);
-  if (part === CLIENTS) {
-    const n = clientsAt(trace, atUs)?.perSecond ?? 0;
-    const first = hopsOf({ trace, action }, untilUs).find(
-      ({ from, role }) => from === CLIENTS && role === 'request',
-    );
-    const sent = n > 0 && first && nodeOf(first.to) !== '' ? [first] : [];
-    const verb = t('replay.fault.request');
-    const flows = sent.map((hop) => ({ stops: [USERS, hop.to], verb, evidence: observed(hop) }));
-    const said = caption('traffic', 'traffic', { n: fact(n, stateOf(CLIENTS, atUs)) });
-    return { ...said, atUs: sent[0]?.atUs ?? atUs, picture: { flows } };
-  }
-  const request = requestOf(trace, action, untilUs);
-  if (request === undefined) return { ...caption('unsent', 'unsent'), atUs, picture: {} };
-  const { verb, id, to } = request;
+function sentShot(trace: TraceWindow, request: HopEvent, verdict: Note): Omit<Shot, 'chapter'> {
+  const { verb, id, from, to } = request;
+  const pod = podKeyOf(from);
   const answer = trace.answerOf(id);
   return {
-    ...caption('sent', 'sent', {
+    ...caption('sent', pod ? 'dashboard' : 'sent', {
       verb: fact(verb, observed(request)),
       code: fact(answer?.verb ?? '…', observed(answer ?? request)),
     }),
-    atUs: request.atUs,
-    picture: { flows: [{ stops: [KUBECTL, to], verb, evidence: observed(request) }] },
+    atUs: (answer ?? request).atUs,
+    picture: {
+      flows: [{ stops: [pod ? podId(pod) : from, to], verb, evidence: observed(request) }],
+      verdict,
+    },
   };
 }
 
-/** The action on the whole cluster, for one that has neither motions nor a picture of its own. */
+/** For an action that has neither motions nor a picture of its own. Its one step is its Outcome. */
 export function plainSteps(
   trace: TraceWindow,
   action: NoteEvent,
   untilUs: number,
   t: Translate,
 ): readonly ReplayStep[] {
-  const shot: Shot = { ...shotOf(trace, action, untilUs, t), chapter: 'action' };
-  const nodes = isMachineNote(action.code) ? [String(action.params['machine'])] : [];
-  return stepsOfShots({ trace, action, parts: [], nodes }, [shot], t);
+  const request = requestOf(trace, action, untilUs);
+  const verdict = { text: t('replay.fault.unchanged'), tone: 'good' } as const;
+  const unsent: Shot = {
+    ...caption('unsent', 'unsent'),
+    atUs: action.atUs,
+    chapter: 'outcome',
+    picture: { verdict },
+  };
+  const sent = request && { ...unsent, ...sentShot(trace, request, verdict) };
+  return endedSteps({ trace, action, parts: [], nodes: [] }, [sent ?? unsent], t);
 }
