@@ -6,7 +6,7 @@ import { countUpTo } from '../trace/sorted-index.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import type { Direction } from './direction.ts';
 
-/** The stations of a run, as the strip below the map names them: `story.chapter.<name>`. */
+/** The stations of a run, as exports name them: `story.chapter.<name>`. */
 export type Chapter = 'ask' | 'store' | 'control' | 'choose' | 'start' | 'end';
 
 /** How a run ends: what was asked for is so; it waits for something that may never come; it was refused. */
