@@ -115,7 +115,7 @@ export interface Gesture {
   readonly trigger: 'click' | 'submit' | 'drop';
   /** Grey text after the command. */
   readonly hint?: string;
-  /** It is never replayed. */
+  /** Its chapter waits for Next, even in Slow motion. */
   readonly isInstant?: boolean;
 }
 

@@ -35,7 +35,6 @@ export const remedyGesture = ({ shortAction: action, changes }: Remedy, t: Trans
   ...(action.kind === 'kubectl' && action.files && { hint: changes.map(({ field }) => field).join(', ') }),
   ...(action.kind === 'add-machine' && {
     comment: t('hands.addNode.comment', { machine: action.machine }),
-    isInstant: true,
   }),
 });
 

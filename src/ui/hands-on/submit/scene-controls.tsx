@@ -77,7 +77,6 @@ function AddNodeButton({ style }: { readonly style?: CSSProperties | undefined }
     action: { kind: 'add-machine', machine },
     comment: t('hands.addNode.comment', { machine }),
     trigger: 'click',
-    isInstant: true,
   };
   return (
     <GestureButton className={css.addNode} style={style} gesture={gesture} aria-label={t('hands.addNode')}>

@@ -9,7 +9,8 @@ export function LiveButton() {
   const session = useSession();
   const isLive = useSessionState((state) => state.isLive && !session.playhead.isInPast);
   const isInLesson = useSessionState(({ replay }) => replay?.returnUs !== undefined);
-  const hint = isLive || isInLesson ? undefined : t('transport.live.hint');
+  const isChapter = useSessionState(({ replay }) => replay !== null);
+  const hint = isLive || isInLesson ? undefined : t(isChapter ? 'transport.live.hint' : 'transport.backToLive');
   return (
     <Button
       look="quiet"

@@ -1,11 +1,10 @@
 /** The terminal folded to one line: the latest command with its result, or a preview, and a field to type in. */
-import { PanelLeftOpen, Play, Split, Square } from 'lucide-react';
+import { PanelLeftOpen, Play, Square } from 'lucide-react';
 import { useStore } from 'zustand';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { useIsTouch } from '../../../kit/use-is-touch.ts';
-import { DetourBackButton } from '../../../lesson-state/detour-back-button.tsx';
-import { startDetour } from '../../../lesson-state/detour.ts';
+import { DetourButton } from '../../../lesson-state/detour-button.tsx';
 import { useSession, useSessionState, useStoryStep } from '../../../session/hooks.ts';
 import { openTerminal } from '../../../session/open-terminal.ts';
 import { isClusterPending } from '../../../session/state.ts';
@@ -53,7 +52,7 @@ export function PromptLine() {
         />
       </div>
       {shown !== null && <ActionButtons latest={shown} hasTyped={hasTyped} />}
-      {isPresenting && <DetourButton />}
+      {isPresenting && <DetourButton canStart />}
       <Button look="quiet" icon={PanelLeftOpen} data-unfold onClick={unfold}>
         <span>{t('shell.tab.terminal')}</span>
       </Button>
@@ -119,17 +118,4 @@ function ActionButtons({ latest: { prompt, isRunning }, hasTyped }: ActionButton
       <span>{t('terminal.replay')}</span>
     </Button>
   );
-}
-
-function DetourButton() {
-  const t = useText();
-  const session = useSession();
-  const place = useSessionState((state) => state.place);
-  if (place.kind === 'lesson')
-    return (
-      <Button icon={Split} title={t('terminal.line.whatIf.hint')} onClick={() => void startDetour(session)}>
-        {t('terminal.line.whatIf')}
-      </Button>
-    );
-  return <DetourBackButton />;
 }

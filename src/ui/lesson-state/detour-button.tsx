@@ -1,20 +1,27 @@
-/** Returns from What if to the step that it was asked at. */
-import { Undo2 } from 'lucide-react';
+/** Leads to What if, and back to the step that it was asked at. */
+import { Split, Undo2 } from 'lucide-react';
 import { Button } from '../kit/button.tsx';
 import { type TextCode, useText } from '../kit/i18n.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
 import type { PlaceOf } from '../session/place.ts';
-import { endDetour } from './detour.ts';
+import { endDetour, startDetour } from './detour.ts';
 
 function labelOf({ returnTo }: PlaceOf<'what-if'>): TextCode {
   if (returnTo.kind === 'lesson') return 'lessons.back';
   return returnTo.tour === undefined ? 'place.backToMap' : 'place.backToTour';
 }
 
-export function DetourBackButton() {
+/** With `canStart`, a lesson has the way there. It is one element for both, so that it keeps the focus. */
+export function DetourButton({ canStart = false }: { readonly canStart?: boolean }) {
   const t = useText();
   const session = useSession();
   const place = useSessionState((state) => state.place);
+  if (canStart && place.kind === 'lesson')
+    return (
+      <Button icon={Split} title={t('terminal.line.whatIf.hint')} onClick={() => void startDetour(session)}>
+        {t('terminal.line.whatIf')}
+      </Button>
+    );
   if (place.kind !== 'what-if') return null;
   return (
     <Button look="primary" icon={Undo2} onClick={() => void endDetour(session)}>
