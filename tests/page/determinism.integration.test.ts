@@ -109,19 +109,20 @@ test('Undo removes an action, Redo repeats it, and Reset restores the booted clu
   expect(await hashesAt(page, endUs)).toEqual(done);
 
   await resetCluster(page);
-  const caption = page.getByRole('region', { name: 'What happens and why' });
-  await expect(caption.getByRole('button', { name: 'Show the introduction' })).toBeVisible();
+  await expect(podsTable(page)).toContainText('No Pods yet');
   expect(await hashesAt(page, BOOTED_US)).toEqual(booted);
 });
 
-test('after a long session, Reset stays at 12 s, and Undo returns to the old instant', async () => {
+test('after a long session, Reset runs on from 12 s, and Undo returns to the old instant', async () => {
   const page = await openPaused();
   await runAndAdvance(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3', 0);
   await goToInstant(page, LONG_SESSION_IN_US);
   await resetCluster(page);
-  await page.eventually(() => nowUs(page)).toBe(BOOTED_US);
+  await page.eventually(() => page.session.state.openedAtUs).toBe(BOOTED_US);
   await page.wait(1_000);
-  expect(nowUs(page)).toBe(BOOTED_US);
+  expect(nowUs(page)).toBeGreaterThan(BOOTED_US);
+  expect(nowUs(page)).toBeLessThan(BOOTED_US + 5_000_000);
+  page.session.playhead.pause();
   await page.getByRole('button', { name: 'Undo' }).click();
   await page.eventually(() => nowUs(page)).toBe(LONG_SESSION_IN_US);
 });

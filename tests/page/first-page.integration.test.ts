@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { COURSE } from '../../src/lessons/course.ts';
 import { openPage, TestBrowser } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
+import { leaveChapter } from './support/controls.ts';
 import { expectPlace } from './support/places.ts';
 import { promptOf, typeInPrompt } from './support/terminal.ts';
 
@@ -34,6 +35,7 @@ test('the first page plays a Pod to Running, and hands its cluster to the Playgr
   await button(page, 'Continue in the Playground').click();
   await expect(promptOf(page)).toContainText('pod/web created');
   await typeInPrompt(page, 'get pods -o wide --no-headers');
+  await leaveChapter(page);
   const output = promptOf(page).locator('pre');
   await expect(output).toContainText('Running');
   expect((await output.element()).textContent.trim().split('\n')).toEqual(

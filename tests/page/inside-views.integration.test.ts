@@ -4,7 +4,7 @@ import { openComponent } from '../../src/ui/lecture/playlist/show-item.ts';
 import { setInside } from '../../src/ui/session/change-canvas.ts';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
-import { changeWorld } from './support/controls.ts';
+import { changeWorld, chooseSpeed } from './support/controls.ts';
 import { nodeOfWeb, openWithFirstPod, RUN_WEB } from './support/first-pod.ts';
 import { buttonOf, insideViewOf, inspectorOf } from './support/regions.ts';
 import { openPaused } from './support/paused.ts';
@@ -61,6 +61,7 @@ test('the scene beside an inside view shows messages, and leads to other compone
   await expect(inside.getByRole('heading', { name: 'containerd' })).toBeVisible();
   await expect(card(/^node-3/)).toHaveAttribute('aria-current', 'page');
 
+  await chooseSpeed(page, '1/1000×');
   await scene
     .getByRole('group', { name: 'Messages in flight' })
     .getByRole('button', { name: '201' })

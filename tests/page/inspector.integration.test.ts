@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { chooseSpeed, inspectOnScene } from './support/controls.ts';
+import { chooseSpeed, inspectOnScene, leaveChapter } from './support/controls.ts';
 import { goToPost, openWithFirstPod, phaseOfWeb, RUN_WEB, selectPost } from './support/first-pod.ts';
 import { podRow, showPods } from './support/pods.ts';
 import { buttonOf, captionOf, inspectorOf, messagesInFlight } from './support/regions.ts';
 import { openPaused } from './support/paused.ts';
-import { advanceBy, expectOneInstant, goToEvent, goToInstant, runAndAdvance } from './support/time.ts';
+import { advanceBy, expectOneInstant, goToEvent, goToInstant, playLatest, runAndAdvance } from './support/time.ts';
 
 /** A text code without a translation is shown as it is. */
 const TEXT_CODE = /(?:inspector|evidence|canvas|terms|captions)\.[a-z]+[.\w-]*/;
@@ -88,8 +88,10 @@ test('a Pod and its row highlight each other, and its logs can be searched', asy
   await expect(pod).toHaveAttribute('data-lit');
 
   const inspector = inspectorOf(page);
+  await playLatest(page);
   await captionOf(page).locator('[title="Show the evidence"]').click();
   await expect(inspector.locator('[data-selection]')).toHaveAttribute('data-selection', /^(hop|event):/);
+  await leaveChapter(page);
 
   await inspectOnScene(page, pod);
   await inspector.getByRole('button', { name: 'Logs' }).click();

@@ -41,6 +41,7 @@ test('a replay shows the scheduling decision and the running Pod, and returns to
   await page.getByRole('button', { name: 'Details' }).click();
   await expect(page.getByRole('heading', { name: /^Which node for Pod web-/ })).toBeVisible();
   await expect(caption).toContainText('Filter: web-');
+  await page.getByRole('button', { name: 'Scene', exact: true }).click();
   await buttonOf(page, 'Whole cluster').click();
   await expect(page.locator('section[data-motion]')).toHaveCount(0);
   await expect(caption).toContainText('1 Pod is running');

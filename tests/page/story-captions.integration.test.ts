@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TestPage } from './driver/test-page.ts';
+import { leaveChapter } from './support/controls.ts';
 import { nodeOfWeb, RUN_WEB } from './support/first-pod.ts';
 import { openPaused } from './support/paused.ts';
 import { buttonOf, captionOf, inspectorOf, nextOf } from './support/regions.ts';
@@ -29,6 +30,7 @@ test('in Present, the bar names the chapters, and Next says what it does', async
   await page.keyboard.press('p');
   await expect(nextOf(page)).toHaveText('Next run web');
   await showOutcome(page);
+  await leaveChapter(page);
   await performAndAdvance(page, { kind: 'fault', fault: { kind: 'power-off', machine } }, 2_000_000);
   await expect(nextOf(page)).toHaveText(`Next ${machine} switched off`);
   await playLatest(page);

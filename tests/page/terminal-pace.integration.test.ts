@@ -8,6 +8,7 @@ test('a paused command is skipped, the queued one follows, and the first is repl
   page.session.playhead.setSpeed(0.001);
   await typeLine(page, 'create configmap a');
   await typeLine(page, 'get configmap a -o name');
+  await expect(terminal).toContainText('Slow motion: ');
   page.session.playhead.pause();
   await expect(terminal).toContainText('Paused. The command continues when time does.');
   await expect(terminal).toContainText('queued: get configmap a -o name');

@@ -3,7 +3,7 @@ import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { changeWorld } from './support/controls.ts';
 import { RUN_WEB } from './support/first-pod.ts';
-import { buttonOf, inspectorOf, sceneOf } from './support/regions.ts';
+import { buttonOf, captionOf, inspectorOf, sceneOf } from './support/regions.ts';
 import { openPaused } from './support/paused.ts';
 import { runInTerminal } from './support/terminal.ts';
 import {
@@ -147,5 +147,5 @@ test('stepping follows a request from a Pod through DNS and DNAT, and back', asy
   await expect(path).toBeVisible();
   await next();
   await expect(path).toHaveCount(0);
-  await expect(page.getByRole('button', { name: 'Pod client, Running' })).toBeVisible();
+  await expect(captionOf(page)).toContainText(/Pod client reaches Pod web-.* through Service web/);
 });

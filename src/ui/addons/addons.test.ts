@@ -31,12 +31,12 @@ test('the released panel ids keep their order, and no id is used twice', () => {
   expect(new Set(ids).size).toBe(ids.length);
 });
 
-test('the palette offers the Logs panel between Trace and Faults', () => {
+test('the palette offers the Logs panel between Events and Faults', () => {
   expect(
     paletteCommands()
       .map(({ id }) => id)
       .join(' '),
-  ).toMatch(/trace panel-logs .*faults/);
+  ).toMatch(/events panel-logs .*faults/);
 });
 
 test('no panel shares its ID with a command in the palette', () => {

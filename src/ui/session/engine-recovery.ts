@@ -156,7 +156,8 @@ export class EngineRecovery {
     // During a boot the playhead has no position yet, so the original target stays.
     if (!world.isBooting) {
       positions.markPlayed(store.getState().branch, Math.floor(playhead.playedToUs));
-      world.resumeAt = { us: Math.floor(playhead.destinationUs), isRestart: true };
+      const plays = playhead.isLive && playhead.playing;
+      world.resumeAt = { us: Math.floor(playhead.destinationUs), isRestart: true, plays };
     }
     world.isBooting = true;
     playhead.pause();

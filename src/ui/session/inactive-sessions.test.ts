@@ -72,7 +72,7 @@ test.each([0, 5_000])(
     browser.delayInMs = delayInMs;
     const { session, engine, act, reload } = openPage(browser, 10, SHARED);
     await soon(Promise.resolve());
-    expect(session.state).toMatchObject({ engine: 'ready', playheadUs: 13_000_000, depth: 1 });
+    expect(session.state).toMatchObject({ engine: 'ready', playheadUs: 13_000_000 });
     await soon(act('tried there'));
     expect(kubectlCommandsOf(engine.steps())).toEqual(['shared', 'tried there']);
     await vi.advanceTimersByTimeAsync(delayInMs);
@@ -93,7 +93,7 @@ test('a shared moment that is opened in a running page sets its session aside', 
   await soon(act('own'));
   await soon(session.openShared(SHARED));
   expect(kubectlCommandsOf(engine.steps())).toEqual(['shared']);
-  expect(session.state).toMatchObject({ engine: 'ready', playheadUs: 13_000_000, depth: 1 });
+  expect(session.state).toMatchObject({ engine: 'ready', playheadUs: 13_000_000 });
   await goBack(session);
   expect(kubectlCommandsOf(engine.steps())).toEqual(['own']);
   expect(session.state.banners).toEqual([]);

@@ -14,7 +14,7 @@ export const terminalOf = (page: TestPage): Locator =>
 export async function typeLine(page: TestPage, line: string): Promise<void> {
   const tab = page.getByRole('tab', { name: 'Terminal', exact: true });
   if ((await tab.getAttribute('aria-selected')) !== 'true') await tab.click();
-  await page.getByRole('textbox', { name: 'Type a kubectl command.' }).focus();
+  await page.locator('[data-session="t1"]').getByRole('textbox', { name: 'Type a kubectl command.' }).focus();
   await page.keyboard.paste(line);
   await page.keyboard.press('Enter');
 }

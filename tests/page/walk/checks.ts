@@ -128,7 +128,10 @@ async function arrive(user: User, spot: Spot): Promise<void> {
   cluster.markers.push(...typed);
   await page.until(() => {
     expect(markersOnScreen(page.session), `${WORK}: a command has not run`).toEqual(cluster.markers);
-    expect(page.session.trace.logsOf('t1', page.session.playhead.us).at(-1)?.stream ?? 'exit').toMatch(
+    const { state, trace, playhead } = page.session;
+    // A line that is typed at the prompt starts its chapter, which shows the exit only at its end.
+    const us = state.replay === null ? playhead.us : trace.frontierUs;
+    expect(trace.logsOf('t1', us).at(-1)?.stream ?? 'exit').toMatch(
       typed.length > 0 ? 'exit' : '',
     );
   });

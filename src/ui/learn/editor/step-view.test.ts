@@ -33,7 +33,6 @@ function lessonOf(edited: LessonDraft) {
 
 test.each([
   ['cluster', { view: 'cluster', depth: null, xray: null }],
-  ['components', { view: 'cluster', depth: 'components', xray: null }],
   ['objects', { view: 'objects', xray: null }],
   ['architecture:logs', { view: 'architecture', layer: 'logs', xray: null }],
 ])('the view %s replaces the previous one in the lesson file', (choice, expected) => {

@@ -3,8 +3,6 @@ import type { Session } from '../../session/session.ts';
 import { pageCommands } from './commands.ts';
 
 test.each([
-  ['step', 'step', ['storyStep']],
-  ['hop', 'step', ['hop']],
   ['request', 'step', ['request']],
   ['bookmark', 'toBookmark', []],
 ])('the %s commands move the playhead forward and back', (unit, method, size) => {
@@ -22,13 +20,14 @@ test.each([
   ]);
 });
 
-test('the arrow keys move through a lesson by steps', () => {
+test.each(['step', 'hop'])('in a story, the %s commands are Next and Back', (unit) => {
   const step = vi.fn<() => void>();
   const session = {
-    state: { place: { kind: 'lesson' }, canvas: { kind: 'cluster' }, depth: 1 },
-    storySteps: [{ kind: 'lesson' }],
-    playhead: { step },
+    state: { place: { kind: 'lesson' }, canvas: { kind: 'cluster' } },
+    playhead: { isLive: false },
+    player: { step },
   };
-  pageCommands.find(({ id }) => id === 'hop-forward')?.run(session as unknown as Session);
-  expect(step.mock.calls).toEqual([[1, 'storyStep']]);
+  for (const direction of ['forward', 'back'])
+    pageCommands.find(({ id }) => id === `${unit}-${direction}`)?.run(session as unknown as Session);
+  expect(step.mock.calls).toEqual([[1], [-1]]);
 });

@@ -34,6 +34,8 @@ export interface FaultContext {
   readonly nameOf: (part: PartId) => string;
   /** At Story a card stands for all parts of its kind, and for all that runs on a node. */
   readonly isStory?: boolean;
+  /** A card's menu also lists the other replicas of its component, which may have no card of their own. */
+  readonly listsReplicas?: boolean;
 }
 
 /** A line that begins a fault. `words` ends the codes of its texts where they are other than those of its kind. */

@@ -91,7 +91,7 @@ export function recommendedFaults(scene: FaultContext): readonly FaultOption[] {
   ];
   return wanted.flatMap(([id, kind]) => {
     const target: Selection = { kind: id.startsWith('nodes/') ? 'object' : 'part', id };
-    const own = faultGroups(target, { ...scene, isStory: false })[0]?.options ?? [];
+    const own = faultGroups(target, { ...scene, isStory: false, listsReplicas: false })[0]?.options ?? [];
     return own.filter((option) => option.kind === kind).slice(0, 1);
   });
 }
@@ -146,7 +146,7 @@ export function searchFaults(
   let total = 0;
   for (const target of faultTargets(scene, words)) {
     const name = target.name.toLowerCase();
-    const [first, ...others] = faultGroups(target.selection, { ...scene, isStory: false });
+    const [first, ...others] = faultGroups(target.selection, { ...scene, isStory: false, listsReplicas: false });
     // Of a link the directions belong to it, too; what else there is at a part or a machine has a target of its own.
     const groups = target.selection.kind === 'edge' ? [first, ...others] : [first];
     for (const option of groups.flatMap((group) => group?.options ?? [])) {

@@ -77,14 +77,16 @@ function processOf(part: PartId, scene: FaultContext): PartId {
 
 function partTarget(part: PartId, scene: FaultContext): readonly FaultGroup[] {
   const machine = machineOf(part, scene);
-  if (scene.isStory === true) {
-    if (isNode(machine, scene)) return machineGroups(machine, scene);
-    const kind = scene.roster.find((entry) => entry.id === part)?.kind;
-    const others = scene.roster.filter((entry) => entry.kind === kind && entry.id !== part);
-    if (others.length > 0) return [part, ...others.map(({ id }) => id)].map((id) => replicaGroup(id, scene));
-  }
+  const isOnNode = isNode(machine, scene);
+  if (scene.isStory === true && isOnNode) return machineGroups(machine, scene);
+  const kind = kindOf(part, scene);
+  const replicas = scene.roster
+    .filter((entry) => !isOnNode && entry.kind === kind && entry.id !== part)
+    .map(({ id }) => replicaGroup(id, scene));
+  if (scene.isStory === true && replicas.length > 0) return [replicaGroup(part, scene), ...replicas];
   const whole = machine === '' ? [] : [machineGroup(machine, scene)];
-  return [partGroup(processOf(part, scene), scene), ...linkGroups(part, scene), ...whole].filter(hasOptions);
+  const own = [partGroup(processOf(part, scene), scene), ...linkGroups(part, scene), ...whole];
+  return [...own, ...(scene.listsReplicas === true ? replicas : [])].filter(hasOptions);
 }
 
 /** At Story no machine of the control plane is seen: the disk is the member's. */

@@ -13,5 +13,5 @@ export function useFaultContext(): FaultContext {
   const links = useSessionState((state) => state.links);
   const isStory = useSessionState(showsStoryLayout);
   useFaults();
-  return { trace, us, roster, links, nameOf, isStory };
+  return { trace, us, roster, links, nameOf, isStory, listsReplicas: true };
 }

@@ -12,7 +12,7 @@ export interface CommandStatus {
   readonly isStuck: boolean;
 }
 
-type Playback = Pick<SessionState, 'isLive' | 'playing' | 'playheadUs' | 'roster'> & {
+type Playback = Pick<SessionState, 'isLive' | 'speed' | 'playing' | 'playheadUs' | 'roster'> & {
   /** The command is at the end of the run and was not typed in this page, so no download will arrive. */
   readonly isRestored?: boolean;
 };
@@ -80,7 +80,7 @@ export function commandStatusOf(
   prompt: LogEvent,
   playback: Playback,
 ): CommandStatus | null {
-  const { isLive, playing, playheadUs } = playback;
+  const { isLive, speed, playing, playheadUs } = playback;
   const waitedInUs = playheadUs - prompt.atUs;
   const idle = idleStatusOf(trace, prompt, playback);
   if (idle !== null) return idle;
@@ -90,7 +90,7 @@ export function commandStatusOf(
   const offers = { canSkip: !isWatching, isStuck: !isWatching && waitedInUs >= STUCK_AFTER_IN_US };
   if (!playing) return { text: { code: 'terminal.status.paused' }, ...offers };
   if (isWatching) return { text: { code: 'terminal.status.watching' }, ...offers };
-  if (isLive || offers.isStuck)
+  if ((isLive && speed >= 1) || offers.isStuck)
     return waitedInUs < EXPLAIN_AFTER_IN_US ? null : { text: liveText(request, waitedInUs), ...offers };
   const text = isWaitingForChange
     ? { code: 'terminal.status.slow' }

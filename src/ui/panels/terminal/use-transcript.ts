@@ -37,6 +37,7 @@ export function useTranscript(
 export function useCommandStatus(running: LogEvent | null): CommandStatus | null {
   const session = useSession();
   const playing = useSessionState((state) => state.playing);
+  const speed = useSessionState((state) => state.speed);
   const isLive = useSessionState((state) => state.isLive);
   const prompt = useSessionState((state) => (state.replay === null ? running : null));
   const read = useCallback(
@@ -44,6 +45,7 @@ export function useCommandStatus(running: LogEvent | null): CommandStatus | null
       prompt &&
       commandStatusOf(trace, prompt, {
         isLive,
+        speed,
         playing,
         playheadUs,
         roster: session.state.roster,
@@ -51,7 +53,7 @@ export function useCommandStatus(running: LogEvent | null): CommandStatus | null
           playheadUs >= Math.floor(session.playhead.playedToUs) &&
           !terminalInputOf(session, prompt.source).downloads.isActive,
       }),
-    [session, prompt, isLive, playing],
+    [session, prompt, isLive, speed, playing],
   );
   return useThrottledAtPlayhead(read);
 }

@@ -8,7 +8,11 @@ const transport = (): HTMLElement | null => document.querySelector<HTMLElement>(
 
 export function useChapterFocus(isOpen: boolean): void {
   const session = useSession();
-  useLayoutEffect(() => (isOpen ? takeFocus() : undefined), [isOpen]);
+  // In Present, this bar appears only with Evidence, which takes the focus itself.
+  useLayoutEffect(
+    () => (isOpen && session.state.presenting === null ? takeFocus() : undefined),
+    [session, isOpen],
+  );
   useEffect(() => (isOpen ? listenForEscape(session) : undefined), [session, isOpen]);
 }
 

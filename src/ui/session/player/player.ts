@@ -277,7 +277,8 @@ export class Player {
       playhead.pause();
     } else {
       this.#playsOn = playhead.playing;
-      this.#send(isPastEnd ? 'end' : 'rewind');
+      if (isPastEnd) this.#send('end');
+      else this.#send(state.replay?.returnUs === undefined ? 'rewind' : 'leave');
     }
   }
 

@@ -64,7 +64,7 @@ describe('a moment through an address', () => {
           bookmarks: [{ branch: 'main', atUs: 13_000_000, name: 'here' }],
         },
       },
-      view: { depth: 1, locale: 'zh-CN', lesson: 'first-pod', inside: 'pods/default/web' },
+      view: { locale: 'zh-CN', lesson: 'first-pod', inside: 'pods/default/web' },
       made: { release: RELEASE, run: '0123abcd' },
     };
     expect(await decodeMomentHash(`#${await encodeMomentHash(record)}`)).toEqual(moment);

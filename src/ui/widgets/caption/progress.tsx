@@ -72,7 +72,7 @@ export function Progress({
                 {mark.wait !== undefined && (
                   <span className={css.wait} data-state={mark.state} aria-hidden>
                     <FastForward size="1em" />
-                    <span>{mark.wait}</span>
+                    <span className={css.waitText}>{mark.wait}</span>
                   </span>
                 )}
                 <button

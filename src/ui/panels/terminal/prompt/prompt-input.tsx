@@ -55,7 +55,10 @@ export function PromptInput({ input }: { readonly input: TerminalInput }) {
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.nativeEvent.isComposing) return;
     if (event.key === 'Escape' && isKeyByKey()) return input.press('\x1b');
-    if (event.key === 'Escape') document.querySelector<HTMLElement>('#map')?.focus();
+    if (event.key === 'Escape') {
+      if (session.state.replay !== null) session.player.leave();
+      document.querySelector<HTMLElement>('#map')?.focus();
+    }
     const sequence = sequenceOf(event);
     if (sequence === undefined) return;
     event.preventDefault();
