@@ -1,4 +1,4 @@
-/** Enter to output on the page, in the Playground at the Live pace, and the CPU that an idle Live page uses. */
+/** Enter to output on the page, in the Playground's Live view, and the CPU that an idle Live page uses. */
 import type { Page } from '@playwright/test';
 import { waitForWorld } from '../scripts/browser/moments.ts';
 import { openPageHarness } from '../scripts/browser/page.ts';

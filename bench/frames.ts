@@ -29,7 +29,7 @@ interface BenchWindow {
     playhead: {
       us: number;
       playing: boolean;
-      setPace: (change: { mode: 'human' | 'ratio'; speed: number }) => void;
+      setSpeed: (speed: number) => void;
       play: () => void;
       pause: () => void;
       seek: (us: number) => void;
@@ -85,11 +85,9 @@ function addOnFrames(page: Page): Promise<Frames> {
       await __orrery.changeWorld(world);
       await __orrery.waitForFrontier(2 * fromUs);
       playhead.seek(fromUs);
-      playhead.setPace({ mode: 'ratio', speed: 1 });
       playhead.play();
       const times = await __timeFrames(warm, frames, () => undefined);
       playhead.pause();
-      playhead.setPace({ mode: 'human', speed: 1 });
       return times;
     },
     { warm: WARM_FRAMES, frames: FRAMES, world: EVERY_ADD_ON, fromUs: INSTALLED_IN_US },
@@ -146,7 +144,7 @@ function requestFrames(page: Page, speed: number): Promise<Frames & { readonly k
     async ({ warm, frames, pace }) => {
       const { __orrery, __timeFrames } = globalThis as unknown as BenchWindow;
       const { playhead } = __orrery;
-      playhead.setPace({ mode: 'ratio', speed: pace });
+      playhead.setSpeed(pace);
       const [fromUs, fromMs] = [playhead.us, performance.now()];
       playhead.play();
       const times = await __timeFrames(warm, frames, () => undefined);
@@ -165,7 +163,7 @@ function blankFrames(page: Page): Promise<Frames> {
   );
 }
 
-/** The time between frames while the Deployment's own messages play at human pace, from the middle of its life; the goal is 33 ms. */
+/** The time between frames while the Deployment's Pods start in Live, from the middle of its life; the goal is 33 ms. */
 function playedFrames(page: Page): Promise<Frames> {
   return page.evaluate(
     async ({ warm, frames, fromUs }) => {

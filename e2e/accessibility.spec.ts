@@ -1,18 +1,26 @@
 import type { Locator, Page } from '@playwright/test';
 import { waitForLab } from '../scripts/browser/labs.ts';
-import { computeFirstPodLifecycle, goTo, settle, waitForWorld } from '../scripts/browser/moments.ts';
+import {
+  computeFirstPodLifecycle,
+  goTo,
+  playLatest,
+  settle,
+  showMessages,
+  waitForWorld,
+} from '../scripts/browser/moments.ts';
 import { waitForFirstPage } from '../scripts/browser/scene.ts';
 import type { Place, PlaceStatus } from '../src/ui/session/place.ts';
 import type { SessionState } from '../src/ui/session/state.ts';
 import { insideCanvas } from '../src/ui/session/testing/canvases.ts';
 import { expectAccessible } from './support/axe.ts';
+import { leaveChapter, nextOf } from './support/controls.ts';
 import { expectVisibleFocus, pressByKeyboard, tabTo } from './support/keyboard.ts';
 import { runInTerminal } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { advanceBy, expectActionCount, nowUs } from './support/time.ts';
 
 // Axe visits every element, and recording that would take longer than the test.
-test.use({ depth: 2, reducedMotion: 'reduce', trace: 'off' });
+test.use({ reducedMotion: 'reduce', trace: 'off' });
 
 const POST = { where: { kind: 'hop', verb: 'POST', from: 'kubectl' }, at: 0.5, select: true } as const;
 
@@ -25,8 +33,7 @@ const VIEWS: readonly { readonly name: string; readonly state: Partial<SessionSt
   { name: 'shortcuts', state: { faultMenu: null, overlay: 'shortcuts' } },
   { name: 'X-ray of the scheduler', state: { overlay: null, canvas: insideCanvas('kube-scheduler/cp-1') } },
   { name: 'X-ray of etcd', state: { canvas: insideCanvas('etcd-1') } },
-  { name: 'Story', state: { canvas: { kind: 'cluster' }, depth: 1 } },
-  { name: 'Trace', state: { depth: 3 } },
+  { name: 'Trace', state: { canvas: { kind: 'cluster' }, bottomTab: 'trace' } },
 ];
 
 async function show(page: Page, state: Partial<SessionState>): Promise<void> {
@@ -66,12 +73,13 @@ test('every view is accessible in both themes and languages, with reduced motion
   await test.step('axe finds nothing in any view', async () => {
     await expectAccessibleInEveryLook(page, 'first screen');
     await computeFirstPodLifecycle(page);
+    await showMessages(page);
     await goTo(page, POST);
     for (const { name, state } of VIEWS) await expectAccessibleInEveryLook(page, name, state);
   });
 
   await test.step('nothing moves by itself, and a message keeps its place within a step', async () => {
-    await show(page, { theme: 'light', locale: 'en', depth: 2, bottomTab: 'terminal', splitTab: null });
+    await show(page, { theme: 'light', locale: 'en', bottomTab: 'terminal', splitTab: null });
     expect(await runningAnimations(page)).toBe(0);
     const place = () => page.getByRole('button', { name: /^POST .* from kubectl/ }).boundingBox();
     const before = await place();
@@ -87,8 +95,6 @@ test('every view is accessible in both themes and languages, with reduced motion
   });
 
   await test.step('forced colours turn the light page and its scene white on black', async () => {
-    // Live has no caption.
-    await page.evaluate(() => window.__orrery.playhead.setPace({ mode: 'human' }));
     await page.emulateMedia({ forcedColors: 'active', colorScheme: 'dark' });
     const scene = page.getByRole('application', { name: 'Cluster' });
     await expect(scene.locator('text', { hasText: 'kube-apiserver' })).toHaveCSS(
@@ -97,10 +103,13 @@ test('every view is accessible in both themes and languages, with reduced motion
     );
     await expect(scene.locator('[data-id="kube-apiserver"] rect').first()).toHaveCSS('fill', 'rgb(0, 0, 0)');
     await expect(page.locator('body')).toHaveCSS('background-color', 'rgb(0, 0, 0)');
+    // Live has no caption.
+    await playLatest(page);
     await expect(page.locator('[data-caption] h2')).toHaveCSS('color', 'rgb(255, 255, 255)');
     const button = (name: string) => page.getByRole('button', { name }).first();
     // Filled buttons keep their fill, and disabled ones look disabled.
-    await expect(button('Next')).not.toHaveCSS('background-color', /^rgba?\(0, 0, 0/);
+    await expect(nextOf(page)).not.toHaveCSS('background-color', /^rgba?\(0, 0, 0/);
+    await leaveChapter(page);
     await page.evaluate(() => window.__orrery.undo());
     await expect(button('Undo')).toBeDisabled();
     await expect(button('Undo')).not.toHaveCSS('color', 'rgb(255, 255, 255)');
@@ -162,7 +171,7 @@ async function openSection(page: Page, name: string, key: 'Enter' | 'Space' = 'E
 const PLAYLIST = 'playlist: 1\ntitle: Week 1\nitems: [{ slide: Hello }, { slide: Goodbye }]\n';
 
 test.describe('by keyboard alone', () => {
-  test.use({ viewport: { width: 1280, height: 720 }, hasFirstPage: true, depth: undefined });
+  test.use({ viewport: { width: 1280, height: 720 }, hasFirstPage: true });
 
   test('the places of Learn are reached, and are accessible', async ({ page }) => {
     await test.step('the first page', async () => {
@@ -261,7 +270,7 @@ test.describe('by keyboard alone', () => {
       await advanceBy(page, 15_000_000);
       await expectArrival(page, 'the Playground', terminalInputOf(page));
       await pressByKeyboard(button(page, /^Replay:/));
-      await button(page, 'Back to Live').waitFor();
+      await page.getByRole('list', { name: 'Chapters and steps' }).waitFor();
       await page.keyboard.press('PageDown');
       await expectArrival(page, 'Replay', page.locator('#transport'));
       await page.keyboard.press('Escape');

@@ -3,7 +3,6 @@ import type { Locator, Page } from '@playwright/test';
 import { performAndAdvance } from '../scripts/browser/moments.ts';
 import { expectAccessible } from './support/axe.ts';
 import { waitForCamera } from './support/camera.ts';
-import { chooseInPaceMenu } from './support/controls.ts';
 import { nodeOf } from './support/pods.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { advanceBy } from './support/time.ts';
@@ -72,9 +71,7 @@ test('the mouse drags cards, pans and zooms, and the scene is accessible', async
     await page.getByRole('button', { name: 'Fit to view' }).click();
   });
 
-  await test.step('in Live, zooming opens the components, and the minimap pans', async () => {
-    await chooseInPaceMenu(page, 'Live');
-    await advanceBy(page, 0);
+  await test.step('zooming opens the components, and the minimap pans', async () => {
     const member = scene.getByRole('button', { name: /^etcd-2,/ });
     const button = scene.getByRole('button', { name: /^kubectl/ });
     await expect(member).toHaveCount(0);
@@ -156,7 +153,6 @@ test.describe('on a tablet', () => {
       await page.evaluate(() => window.__orrery.set({ faultMenu: null, selection: null }));
       await button('Reset the layout').tap();
       await button('Fit to view').tap();
-      await chooseInPaceMenu(page, 'Live');
       await button('Fold').tap();
       await page.getByRole('button', { name: /^Change the new Pod/ }).tap();
       await page.getByRole('button', { name: /^By hand/ }).tap();

@@ -6,7 +6,7 @@ import { expect, test } from './support/test-fixture.ts';
 import { advanceBy, hashesAt, nowUs } from './support/time.ts';
 
 // An extension must not see the browser's time zone.
-test.use({ depth: 2, timezoneId: 'Asia/Shanghai' });
+test.use({ timezoneId: 'Asia/Shanghai' });
 // The hashes must also hold in fully optimized code, which the other tests turn off.
 test.use({ launchOptions: { executablePath: findBrowser(), args: BROWSER_FLAGS } });
 

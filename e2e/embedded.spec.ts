@@ -7,6 +7,7 @@ const HOST = `<body style="height: 3000px"><iframe title="Kube Orrery" sandbox="
   heard = [];
   addEventListener('message', ({ data }) => heard.push(data));
 </script>`;
+const OUTCOME = 'kubectl creates Pod web, and the Pod is running.';
 
 test('another page shows the first Pod in a sandbox, asks for its steps and hears of them', async ({
   page,
@@ -28,11 +29,11 @@ test('another page shows the first Pod in a sandbox, asks for its steps and hear
   await expect.poll(() => heard('ready')).toBeDefined();
   const inside = page.frameLocator('iframe');
   const caption = inside.getByRole('region', { name: 'What happens and why' });
-  await inside.getByRole('button', { name: 'Next', exact: true }).click();
+  await inside.getByRole('button', { name: /^Next/ }).click();
   await expect.poll(() => heard('step')).toBeDefined();
   await ask({ orrery: 'step', number: 100 });
-  await expect(caption).toContainText('Pod web is Running.');
-  expect((await heard('step'))?.sentence).toBe('Pod web is Running.');
+  await expect(caption).toContainText(OUTCOME);
+  expect((await heard('step'))?.sentence).toBe(OUTCOME);
   await expect(
     inside.locator('[data-form^="scene"]').getByRole('button', { name: 'Pod web, Running' }),
   ).toBeVisible();

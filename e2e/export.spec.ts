@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { performAndAdvance } from '../scripts/browser/moments.ts';
 import { expectAccessible } from './support/axe.ts';
-import { chooseInPaceMenu } from './support/controls.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 async function exportPicture(page: Page, format: 'SVG' | 'PNG') {
@@ -62,9 +61,7 @@ test('the scene is exported as a self-contained SVG and as a PNG', async ({ stag
     expect(content.length).toBeGreaterThan(50_000);
   });
 
-  await test.step('in Live, the components are closed as on the page', async () => {
-    await chooseInPaceMenu(page, 'Live');
-    await page.evaluate(() => window.__orrery.playhead.pause());
+  await test.step('the components are closed as on the page', async () => {
     const svg = String((await exportPicture(page, 'SVG')).content);
     for (const text of ['kube-controller-manager', 'queue', 'node-3', 'web'])
       expect(svg).toContain(`>${text}</text>`);

@@ -1,11 +1,11 @@
 /** What needs a browser while the first Pod starts: motion, the tab order, the camera and hit testing. */
 import type { Page } from '@playwright/test';
-import { goTo } from '../scripts/browser/moments.ts';
+import { goTo, showMessages } from '../scripts/browser/moments.ts';
 import { expectAccessible } from './support/axe.ts';
 import { waitForCamera } from './support/camera.ts';
 import { expect, test } from './support/test-fixture.ts';
 
-test.use({ depth: 2, showsPods: true });
+test.use({ showsPods: true });
 
 const TABS_MAX = 60;
 
@@ -33,6 +33,7 @@ test('the first Pod’s messages move, and the keyboard and the mouse reach them
   await test.step('Tab reaches the start button, and the first request moves', async () => {
     await page.getByRole('link', { name: 'Skip to the scene' }).focus();
     await tabTo(page, 'Run an nginx Pod');
+    await showMessages(page);
     await page.keyboard.press('Enter');
     const request = messages.getByRole('button', { name: /^GET \/api.* from kubectl/ }).first();
     await expect(request).toBeVisible();
@@ -93,17 +94,15 @@ test('the first Pod’s messages move, and the keyboard and the mouse reach them
     await expect(inspector.getByRole('heading', { name: 'Link' })).toBeVisible();
   });
 
-  await test.step('Go to and the pace settings are accessible', async () => {
+  await test.step('Go to and the speed menu are accessible', async () => {
     await page.keyboard.press('g');
     const sheet = page.getByRole('dialog', { name: 'Go to a step' });
     await sheet.getByRole('combobox').fill('3');
     await expect(sheet.getByRole('option').first()).toBeVisible();
     await expectAccessible(page, 'Go to');
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: /^Pace/ }).click();
-    const speed = page.getByRole('slider', { name: 'Speed, logarithmic' });
-    await speed.press('End');
-    await expect(speed).toHaveAttribute('aria-valuetext', '× 100');
-    await expectAccessible(page, 'the pace settings');
+    await page.getByRole('button', { name: 'Speed: 1/1000×' }).click();
+    await expect(page.getByRole('menu').getByText('100×', { exact: true })).toBeVisible();
+    await expectAccessible(page, 'the speed menu');
   });
 });

@@ -1,6 +1,6 @@
 import { expect, test } from './support/test-fixture.ts';
 
-test.use({ depth: 2, isSmooth: true });
+test.use({ isSmooth: true });
 
 const FRAMES = 60;
 
@@ -12,6 +12,7 @@ test('while the cluster plays, the clock and the timeline are painted anew and t
       for (let i = 0; i < count; i += 1) await new Promise(requestAnimationFrame);
     }, FRAMES);
   await expect(page.getByRole('textbox', { name: 'Type a kubectl command.' })).toBeAttached();
+  await page.evaluate(() => window.__orrery.playhead.play());
   await frames();
   await browser.startTracing(page, { categories: ['disabled-by-default-devtools.timeline'] });
   await frames();

@@ -10,8 +10,6 @@ import { openLessonFromPalette } from './support/open-lesson.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { playAtMaxSpeed } from './support/time.ts';
 
-test.use({ depth: 1 });
-
 const LESSONS = lessonFolders().map((folder) => readLessonFolder(folder).lesson);
 /** A view may still be laying itself out, but a step that stays wrong must not use up the test's time. */
 const expectSoon = expect.configure({ soft: true, timeout: 15_000 });
@@ -29,12 +27,12 @@ const coveredBy = (thing: Locator): Promise<readonly string[]> =>
     });
   });
 
-/** Shows the current step in Present, and goes back. The P key would also change the depth that the step asks for. */
+/** Shows the current step in Present, and goes back. */
 async function expectLegibleInPresent(page: Page, step: string): Promise<void> {
   await page.evaluate(() => {
-    const { depth, textSize, theme } = window.__orrery.state;
+    const { textSize, theme } = window.__orrery.state;
     window.__orrery.set({
-      presenting: { before: { depth, textSize, theme }, sinceMs: 0 },
+      presenting: { before: { textSize, theme }, sinceMs: 0 },
       textSize: 'large',
     });
   });

@@ -35,9 +35,7 @@ test('the page contacts no other host, except for a download that the user allow
     await computeFirstPodLifecycle(page);
     await page.getByRole('tab', { name: 'Editor' }).click();
     for (const tab of ['Resources', 'Events', 'Trace', 'Faults']) await openTab(page, tab);
-    // Only a narrow window has the request list beside the scene.
-    await page.setViewportSize({ width: 1024, height: 768 });
-    await page.evaluate(() => window.__orrery.set({ depth: 3 }));
+    await page.getByRole('tab', { name: 'Trace' }).click();
     await expect(page.getByRole('region', { name: 'Requests', exact: true })).toBeVisible();
   });
   expect(foreign.map((request) => request.url())).toEqual([]);

@@ -1,10 +1,10 @@
 import type { Locator, Page } from '@playwright/test';
-import { goToStoryStep, runPod, settle, waitForWorld } from '../scripts/browser/moments.ts';
+import { goToOutcome, runPod, settle, waitForWorld } from '../scripts/browser/moments.ts';
 import { showSceneFrame, waitForFirstPage } from '../scripts/browser/scene.ts';
 import { smallTexts } from '../scripts/browser/small-texts.ts';
 import { textProblems } from '../scripts/browser/text-problems.ts';
 import { waitForCamera } from './support/camera.ts';
-import { openSection } from './support/controls.ts';
+import { nextOf, openSection } from './support/controls.ts';
 import { runInTerminal, terminalOf } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { advanceBy, expectActionCount } from './support/time.ts';
@@ -81,12 +81,15 @@ test('the first Pod can be followed on a phone', async ({ page }) => {
 
     await page.getByRole('button', { name: 'Scene', exact: true }).tap();
     await page.getByRole('button', { name: 'Whole cluster', exact: true }).tap();
-    await goToStoryStep(page, 'story.end-pod');
     const pod = page.locator('[data-pod="web"]');
     await expect(pod).toContainText('Running');
     await expect(pod).toBeInViewport(WHOLLY);
     await waitForCamera(page);
     expect((await pod.boundingBox())?.y).toBeGreaterThan((await apiserver.boundingBox())?.y ?? Infinity);
+    await expectReadable(page);
+
+    await goToOutcome(page);
+    await expect(nextOf(page)).toBeInViewport(WHOLLY);
     await expectReadable(page);
 
     await page.getByRole('banner').getByRole('button', { name: 'More' }).tap();

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { computeFirstPodLifecycle, settle } from '../scripts/browser/moments.ts';
 import { smallTexts } from '../scripts/browser/small-texts.ts';
-import { chooseInPaceMenu } from './support/controls.ts';
+import { leaveChapter, nextOf } from './support/controls.ts';
 import { typeInPrompt } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 
@@ -47,6 +47,7 @@ test('a teacher presents in large type, and controls the page from the speaker v
     // A clicker's key, while the focus is on the map.
     await page.getByRole('application', { name: 'Cluster' }).focus();
     await page.keyboard.press('PageDown');
+    await expect(page.getByRole('list', { name: 'Chapters and steps' })).toBeVisible();
     // A press during the motion would only finish it.
     await page.waitForFunction(() => !window.__orrery.playhead.isInMotion);
     await expectLarge(page);
@@ -60,18 +61,17 @@ test('a teacher presents in large type, and controls the page from the speaker v
     await expect(speaker.frameLocator('iframe').getByText(said).first()).toBeVisible();
     await speaker.keyboard.press('PageDown');
     await expect(sentence).not.toHaveText(said);
+    await leaveChapter(page);
     await page.keyboard.press('Escape');
     await expect(page.getByRole('banner')).toBeVisible();
     await expect.poll(() => speaker.isClosed()).toBe(true);
   });
 
-  await test.step('a replay’s player takes the place of the presenter’s', async () => {
-    await chooseInPaceMenu(page, 'Live');
+  await test.step('a typed command plays in the presenter’s player', async () => {
     await button(/^Present/).click();
     await typeInPrompt(page, 'kubectl create namespace notes');
-    await button(/^Replay$/).click();
-    await expect(button('Back to Live')).toBeVisible();
-    await expect(button(/^Next$/)).toHaveCount(1);
+    await expect(page.getByRole('list', { name: 'Chapters and steps' })).toBeVisible();
+    await expect(nextOf(page)).toHaveCount(1);
     await page.keyboard.press('Escape');
     await button('Tools').waitFor();
   });

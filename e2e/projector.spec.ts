@@ -2,13 +2,17 @@ import type { Page } from '@playwright/test';
 import {
   computeFirstPodLifecycle,
   goTo,
+  goToOutcome,
   performAndAdvance,
+  POD_RUNS,
   settle,
+  showMessages,
   waitForWorld,
 } from '../scripts/browser/moments.ts';
 import type { SessionState } from '../src/ui/session/state.ts';
 import { smallTexts } from '../scripts/browser/small-texts.ts';
 import { decisionCanvas, insideCanvas } from '../src/ui/session/testing/canvases.ts';
+import { leaveChapter } from './support/controls.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 /** The size of most projectors. */
@@ -16,12 +20,6 @@ test.use({ viewport: { width: 1280, height: 720 } });
 
 const TEXT_MIN_IN_PX = 14;
 const POST = { where: { kind: 'hop', verb: 'POST', from: 'kubectl' }, at: 0.5, select: true } as const;
-const RUNS = {
-  where: { kind: 'object', key: 'pods/default/web' },
-  at: 1,
-  last: true,
-  select: 'pod',
-} as const;
 
 const TABS = ['terminal', 'manifest', 'resources', 'events', 'trace', 'faults'] as const;
 const SHEETS = ['palette', 'shortcuts', 'settings', 'go-to', 'mark', 'share'] as const;
@@ -42,10 +40,9 @@ const AROUND_THE_MAP: Views = [
   ...SHEETS.map((sheet) => [`sheet ${sheet}`, { overlay: sheet }] as const),
   ['fault menu', { overlay: null, faultMenu: { target: { kind: 'part', id: 'etcd-2' }, x: 300, y: 200 } }],
 ];
-const DEPTHS_AND_INSIDES: Views = [
-  ['Components', { faultMenu: null }],
+const INSIDES: Views = [
+  ['the cluster', { faultMenu: null }],
   ...INSIDE.map((part) => [`inside ${part}`, { canvas: insideCanvas(part) }] as const),
-  ['Story', { canvas: { kind: 'cluster' }, depth: 1 }],
   ['the decision', { canvas: decisionCanvas('pods/default/web') }],
 ];
 
@@ -69,12 +66,15 @@ test('dense views are readable on a projector', { tag: '@full' }, async ({ stage
     await page.getByRole('button', { name: 'Present' }).click();
     await expectReadable(page, 'first visit');
     await computeFirstPodLifecycle(page);
+    await goToOutcome(page);
+    await expectReadable(page, 'a chapter');
+    await leaveChapter(page);
+    await showMessages(page);
     await goTo(page, POST);
-    await expectReadable(page, 'a message in the Story');
-    await page.evaluate(() => window.__orrery.set({ depth: 2 }));
+    await expectReadable(page, 'a message');
     await walkThrough(page, AROUND_THE_MAP);
-    await goTo(page, RUNS);
-    await walkThrough(page, DEPTHS_AND_INSIDES);
+    await goTo(page, { ...POD_RUNS, select: 'pod' });
+    await walkThrough(page, INSIDES);
   });
 
   await test.step('the outage timeline keeps a readable column for its explanations', async () => {
@@ -87,7 +87,7 @@ test('dense views are readable on a projector', { tag: '@full' }, async ({ stage
     await performAndAdvance(page, { kind: 'kubectl', session: 't1', line: 'kubectl version' }, 45e6);
     await performAndAdvance(page, { kind: 'fault', fault: { kind: 'power-off', machine: 'node-1' } }, 120e6);
     await page.evaluate(
-      (canvas) => window.__orrery.set({ depth: 2, bottomTab: 'terminal', canvas }),
+      (canvas) => window.__orrery.set({ bottomTab: 'terminal', canvas }),
       insideCanvas('outage'),
     );
 

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { enterSlowMotion } from '../scripts/browser/moments.ts';
+import { pauseWorld } from '../scripts/browser/moments.ts';
 import { checkPortForward, checkTokens, startPod } from '../tests/integration/real-clients/checks.ts';
 import { chooseInPanelMenu } from './support/controls.ts';
 import { podsTable } from './support/pods.ts';
@@ -7,7 +7,7 @@ import { type KubectlServer, startServer } from '../tests/integration/real-clien
 import { expect, test } from './support/test-fixture.ts';
 import { goToInstant, playAtMaxSpeed, nowUs } from './support/time.ts';
 
-test.use({ showsPods: true, depth: 2 });
+test.use({ showsPods: true });
 
 let server: KubectlServer;
 const kubectl = (words: string) => server.kubectl(words);
@@ -30,20 +30,20 @@ test('the real kubectl works with the open page', async ({ page }) => {
   });
 
   await page.goto(server.address);
-  await enterSlowMotion(page);
+  await pauseWorld(page);
   await chooseInPanelMenu(page, 'Connect your terminal');
   await expect(page.getByRole('textbox', { name: 'Command for your terminal' })).toHaveValue(server.line);
   await expect(page.getByText('Connected to this tab.')).toBeVisible();
   await page.keyboard.press('Escape');
-  await pause(page);
   const askedUs = await nowUs(page);
 
   await test.step('a command waits while the page is paused', async () => {
     const created = kubectl('create deployment shop --image=nginx:1.27');
     await expect(waits(page, 'kubectl create deployment')).toBeVisible();
     const post = page
-      .getByRole('group', { name: 'Messages in flight' })
-      .getByRole('button', { name: /^POST .* from kubectl/ });
+      .getByRole('complementary', { name: 'Evidence' })
+      .getByText(/^POST /)
+      .first();
     await expect(async () => {
       await page.keyboard.press('ArrowRight');
       await expect(post).toBeVisible({ timeout: 500 });
@@ -71,7 +71,7 @@ test('the real kubectl works with the open page', async ({ page }) => {
 
   await test.step('tokens and port-forward work', async () => {
     await startPod(server);
-    await page.evaluate(() => window.__orrery.playhead.setPace({ mode: 'ratio', speed: 1 }));
+    await page.evaluate(() => window.__orrery.playhead.setSpeed(1));
     await checkTokens(server);
     await checkPortForward(server, 'WebSocket');
   });

@@ -1,16 +1,49 @@
 /** The layout of the player: its buttons, the caption and the problem bar. */
-import type { Locator } from '@playwright/test';
-import { openLesson, performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
+import type { Locator, Page } from '@playwright/test';
+import { goToOutcome, openLesson, performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
 import { expectAccessible } from './support/axe.ts';
-import { expectPace } from './support/controls.ts';
+import { nextOf } from './support/controls.ts';
 import { expect, test } from './support/test-fixture.ts';
-import { advanceBy } from './support/time.ts';
 
 /** Its root cause is long. */
 const BAD_IMAGE =
   'kubectl run storefront-checkout-worker --image=nginx:release-candidate-that-was-never-pushed';
 
 test.use({ viewport: { width: 1280, height: 720 } });
+
+/** A phone, 200% zoom, a tablet and, last, the test's own size. */
+const SIZES = [
+  { width: 390, height: 844 },
+  { width: 640, height: 360 },
+  { width: 800, height: 720 },
+  { width: 1280, height: 720 },
+];
+
+/** The player's controls that are outside the window, or have something else in front of their middle. */
+const coveredControls = (page: Page): Promise<readonly string[]> =>
+  page.locator('[data-look]:has(#transport)').evaluate((player) => {
+    player.scrollIntoView({ block: 'end' });
+    return [...player.querySelectorAll('button')].flatMap((control) => {
+      const { x, y, width, height } = control.getBoundingClientRect();
+      const inFront = document.elementFromPoint(x + width / 2, y + height / 2);
+      // The timeline's marks may overlap each other.
+      const isMark = control.closest('[data-kind]') !== null;
+      return width > 0 && !isMark && !control.contains(inFront)
+        ? [control.ariaLabel ?? control.innerText]
+        : [];
+    });
+  });
+
+async function expectUncoveredPlayer(page: Page): Promise<void> {
+  for (const size of SIZES) {
+    await page.setViewportSize(size);
+    await expect.poll(() => coveredControls(page), `at ${size.width} px`).toEqual([]);
+    await page.getByRole('button', { name: /^Speed: / }).click();
+    await expect(page.getByRole('menu')).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('menu')).toHaveCount(0);
+  }
+}
 
 test('the player’s controls stay in place and uncovered, and its caption keeps one size', async ({
   page,
@@ -32,28 +65,18 @@ test('the player’s controls stay in place and uncovered, and its caption keeps
     await run('kubectl delete pod --all --now', 5_000_000);
   });
 
-  await test.step('Next in Live moves neither the button nor the scene', async () => {
+  await test.step('in Live, the controls are uncovered at every size', () => expectUncoveredPlayer(page));
+
+  await test.step('Next in Live opens a chapter, and stays under the pointer', async () => {
     await run('kubectl run web --image=myapp:dev', 100_000);
-    await expectPace(page, 'live');
-    const boxes = async () => [
-      await button('Next').boundingBox(),
-      await page.getByRole('application', { name: 'Cluster' }).boundingBox(),
-    ];
-    const before = await boxes();
-    await button('Next').click();
+    const before = await nextOf(page).boundingBox();
+    await nextOf(page).click();
     await expect(page.getByRole('region', { name: 'What happens and why' })).toBeVisible();
-    expect(await boxes()).toEqual(before);
+    expect(await nextOf(page).boundingBox()).toEqual(before);
   });
 
-  await test.step('the pace settings open clear of Back, Play and Next', async () => {
-    for (const width of [390, 1280]) {
-      await page.setViewportSize({ width, height: 720 });
-      await button(/^Pace/).click();
-      await expect(page.getByRole('dialog', { name: 'Pace' })).toBeInViewport({ ratio: 1 });
-      for (const name of ['Back', 'Play', 'Next']) await button(name).click({ trial: true, timeout: 30_000 });
-      await page.keyboard.press('Escape');
-    }
-  });
+  await test.step('in a chapter, the controls are uncovered at every size', () =>
+    expectUncoveredPlayer(page));
 
   await test.step('a long caption is not clipped, and has the same size as a lesson’s', async () => {
     const sizes = () =>
@@ -62,19 +85,16 @@ test('the player’s controls stay in place and uncovered, and its caption keeps
         .evaluateAll((lines) => lines.slice(0, 2).map((p) => getComputedStyle(p).fontSize));
     const clippedInPx = () =>
       caption.locator('[data-problem]').evaluate((box) => box.scrollHeight - box.clientHeight);
-    await advanceBy(page, 8_000_000);
-    await expect(caption).toContainText('cannot pull');
+    await goToOutcome(page);
+    await expect(caption).toContainText('cannot be pulled');
     const inPlayground = await sizes();
     await page.setViewportSize({ width: 800, height: 720 });
     await expect.poll(clippedInPx).toBe(0);
     await expectAccessible(page, 'a caption with a root cause');
     await openLesson(page, 'first-pod:2');
-    for (const depth of [2, 1] as const) {
-      await page.evaluate((shown) => window.__orrery.set({ depth: shown }), depth);
-      await expect(caption).toHaveAttribute('data-look', depth === 1 ? 'story' : 'line');
-      expect(await sizes()).toEqual(inPlayground);
-      expect(await clippedInPx()).toBe(0);
-    }
+    await expect(caption).toHaveAttribute('data-look', 'story');
+    expect(await sizes()).toEqual(inPlayground);
+    expect(await clippedInPx()).toBe(0);
   });
 });
 

@@ -1,12 +1,10 @@
 /** The accessibility of the views that follow an app's Pod and its traffic. */
-import { goToStoryStep, performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
+import { performAndAdvance, playLatest, waitForWorld } from '../scripts/browser/moments.ts';
 import { NETWORK_STATES } from '../scripts/screens/network-states.ts';
 import { expectAccessible } from './support/axe.ts';
-import { chooseInPaceMenu } from './support/controls.ts';
+import { leaveChapter } from './support/controls.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { advanceBy, expectActionCount } from './support/time.ts';
-
-test.use({ depth: 2 });
 
 test('an app’s start, its traffic and its dashboard are accessible', async ({ page }) => {
   const run = (line: string, inUs = 8_000_000) =>
@@ -19,19 +17,26 @@ test('an app’s start, its traffic and its dashboard are accessible', async ({ 
 
   await test.step('a step of the Pod’s start', async () => {
     await run('kubectl run web --image=nginx:1.27');
-    await chooseInPaceMenu(page, 'Step');
-    await goToStoryStep(page, 'token');
-    await page.getByRole('button', { name: /^Next/ }).click();
-    const scene = page.getByRole('application', { name: 'Cluster' });
-    await expect(scene.getByText('creating the sandbox')).toBeInViewport();
+    await playLatest(page);
+    await page
+      .getByRole('list', { name: 'Chapters and steps' })
+      .getByRole('button', { name: /create a sandbox/ })
+      .click();
+    await expect(
+      page
+        .locator('[data-form="stage"]')
+        .getByText(/sandbox/i)
+        .first(),
+    ).toBeInViewport();
     await expectAccessible(page, 'a step in the scene');
-    await page.keyboard.press('End');
+    await leaveChapter(page);
   });
 
   await test.step('a packet in the kernel', async () => {
     await run('kubectl expose pod web --port=80 --type=NodePort');
     await run('kubectl run client --image=busybox:1.36 -- sleep 1d');
     await run('kubectl exec client -- wget -qO- web');
+    await playLatest(page);
     await page.evaluate(() => {
       const { playhead, storySteps } = window.__orrery;
       const lookup = storySteps.findIndex(({ form }) => form?.name === 'packet' && form.keys[0] === 'dns');
@@ -39,7 +44,7 @@ test('an app’s start, its traffic and its dashboard are accessible', async ({ 
     });
     await expect(page.locator('[data-subject~="packet:conntrack"]')).toBeVisible();
     await expectAccessible(page, 'a packet in the kernel');
-    await page.keyboard.press('End');
+    await leaveChapter(page);
   });
 
   await test.step('requests that succeed', async () => {

@@ -31,21 +31,13 @@ const drawn = (page: Page, subject: string) => page.locator(subjectSelector(subj
 async function showSubjects(page: Page, subjects: readonly string[]): Promise<void> {
   await page.evaluate((all) => {
     const session = window.__orrery;
-    const step = session.storySteps.at(-1);
+    const { us } = session.playhead;
+    const text = { code: 'transport.live.caption', sources: {} };
+    const base = { atUs: us, standUs: us, what: text, why: text, event: 0, lights: [], subject: '' } as const;
     const lesson = { kind: 'lesson', position: { step: 1, of: 1 }, hops: [], motionInSeconds: 0 } as const;
     const flags = { isInside: false, hasEvidence: false, asksForCard: false };
-    const steps = step
-      ? [
-          {
-            ...step,
-            what: { ...step.what, sources: {} },
-            why: { ...step.why, sources: {} },
-            ...lesson,
-            ...flags,
-            subjects: all,
-          },
-        ]
-      : [];
+    const steps = [{ ...base, ...lesson, ...flags, chapter: 'end' as const, subjects: all }];
+    session.playhead.setLive(false);
     session.tellBy({ storySteps: () => steps });
     session.set({ subjects: all });
   }, subjects);

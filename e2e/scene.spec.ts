@@ -5,6 +5,7 @@ import { openScene } from '../scripts/browser/scene.ts';
 import { FIRST_POD } from '../src/ui/scene/first-pod.ts';
 import { expectAccessible } from './support/axe.ts';
 import { expect, test } from './support/test-fixture.ts';
+import { advanceBy } from './support/time.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
@@ -29,7 +30,7 @@ test('a scheduling decision is accessible as a scene, a table and a comparison',
 
   await test.step('export a picture with the scores', async () => {
     await goToStoryStep(page, 'scene.schedule.score');
-    await page.getByRole('button', { name: 'Next', exact: true }).click();
+    await page.getByRole('button', { name: /^Next/ }).click();
     await expect(scene).toHaveAttribute('data-motion', 'choose');
     await page.evaluate(() => window.__orrery.set({ overlay: 'take-home' }));
     await page.getByRole('button', { name: 'Video, transcript, trace…' }).click();
@@ -49,13 +50,12 @@ test('a scheduling decision is accessible as a scene, a table and a comparison',
   });
 
   await test.step('compare it with a branch without the Pod', async () => {
+    // Only an action in the past starts a branch.
+    await advanceBy(page, -10_000_000);
     const line = 'kubectl delete pod web --now';
     await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 5_000_000);
-    await page.evaluate(() => {
-      window.__orrery.set({ depth: 2 });
-      window.__orrery.compare('main');
-    });
+    await page.evaluate(() => window.__orrery.compare('main'));
     await expect(page.getByRole('row', { name: /^web .* absent$/ })).toBeVisible();
-    await expectAccessible(page, 'a comparison in slow motion');
+    await expectAccessible(page, 'a comparison');
   });
 });

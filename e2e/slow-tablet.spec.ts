@@ -11,7 +11,6 @@ async function expectTargetHeight(page: Page, leastInPx: number): Promise<void> 
   const heightOf = (target: Locator) => async () => (await target.boundingBox())?.height ?? 0;
   await page.goto('/');
   await runPod(page);
-  await page.keyboard.press('2');
   const terminal = page.getByRole('tab', { name: 'Terminal', exact: true });
   await expect.poll(heightOf(terminal)).toBeGreaterThanOrEqual(leastInPx);
   await page.keyboard.press('3');
@@ -23,7 +22,6 @@ test('the page is usable on a slow tablet', { tag: '@full' }, async ({ page, bro
   await test.step('tabs and requests are large enough for a finger', () => expectTargetHeight(page, 43));
 
   await test.step('a processor that is 20 times slower restores the session', async () => {
-    await page.evaluate(() => window.__orrery.set({ depth: 1 }));
     const devtools = await page.context().newCDPSession(page);
     await devtools.send('Emulation.setCPUThrottlingRate', { rate: 20 });
     await page.reload();

@@ -59,7 +59,7 @@ test('the text of a replay and of Live has its measured width and enough contras
   await waitForWorld(page);
   await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
   await run('kubectl create deployment web --image=nginx:1.27 --replicas=3', 15_000_000);
-  const steps = page.getByRole('list', { name: 'Chapters of the replay' }).getByRole('button');
+  const steps = page.getByRole('list', { name: 'Chapters and steps' }).getByRole('button');
 
   await test.step('a replay takes the whole width, and is accessible', async () => {
     await page.getByRole('button', { name: /^Replay:/ }).click();

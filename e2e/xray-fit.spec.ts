@@ -1,10 +1,11 @@
 /** The inside views of the components: their fit, their scale on a projector and their accessibility. */
 import type { Page } from '@playwright/test';
-import { computeFirstPodLifecycle, goToStoryStep, performAndAdvance } from '../scripts/browser/moments.ts';
+import { computeFirstPodLifecycle, performAndAdvance } from '../scripts/browser/moments.ts';
 import { insideCanvas } from '../src/ui/session/testing/canvases.ts';
 import { expectAccessible } from './support/axe.ts';
 import { nodeOf } from './support/pods.ts';
 import { expect, test } from './support/test-fixture.ts';
+import { advanceBy } from './support/time.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
@@ -23,7 +24,7 @@ const run = (page: Page, line: string, inUs: number) =>
 
 test('inside views fit at 1280×720, grow on a projector, and are accessible', async ({ stage: page }) => {
   await computeFirstPodLifecycle(page);
-  await goToStoryStep(page, 'captions.story.end-pod');
+  await advanceBy(page, 10_000_000);
 
   await test.step('the keyboard leads from an inside view through the scene to another', async () => {
     await open(page, `kubelet/${await nodeOf(page, 'web')}`, 'details');

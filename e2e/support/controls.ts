@@ -1,17 +1,14 @@
-/** The top bar, and the controls that are behind a menu. */
-import { expect, type Page } from '@playwright/test';
+/** The top bar, the player, and the controls that are behind a menu. */
+import { expect, type Locator, type Page } from '@playwright/test';
 
-/** Chooses a pace or, in the Playground, a depth. */
-export async function chooseInPaceMenu(page: Page, name: string): Promise<void> {
-  await page.getByRole('button', { name: /^Pace settings/ }).click();
-  const menu = page.getByRole('dialog', { name: 'Pace' });
-  await menu.getByRole('radio', { name, exact: true }).click();
-  await page.keyboard.press('Escape');
-  await expect(menu).toHaveCount(0);
-}
+/** Next, whatever it is about to do. In a lesson it is a plain button. */
+export const nextOf = (page: Page): Locator => page.locator('button[data-next]');
 
-export async function expectPace(page: Page, pace: 'live' | 'slow' | 'step'): Promise<void> {
-  await expect.poll(() => page.evaluate(() => window.__orrery.state.pace)).toBe(pace);
+/** Waits for a chapter, and goes back to Live. */
+export async function leaveChapter(page: Page): Promise<void> {
+  const row = page.getByRole('region', { name: 'Replay', exact: true });
+  await row.getByRole('button', { name: 'Live', exact: true }).click();
+  await expect(row).toHaveCount(0);
 }
 
 /** Follows the top bar to another section, and waits until it is on screen. */

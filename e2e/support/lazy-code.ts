@@ -1,14 +1,16 @@
 /** Operations whose code the page and its worker load on demand. */
 import type { Page } from '@playwright/test';
-import { computeFirstPodLifecycle, goToStoryStep, performAndAdvance } from '../../scripts/browser/moments.ts';
+import { computeFirstPodLifecycle, goToOutcome, performAndAdvance } from '../../scripts/browser/moments.ts';
+import { leaveChapter } from './controls.ts';
 import { expect } from './test-fixture.ts';
 
 export async function playFirstPod(page: Page): Promise<void> {
   await computeFirstPodLifecycle(page);
-  await goToStoryStep(page, 'story.end-pod');
+  await goToOutcome(page);
   await expect(page.getByRole('region', { name: 'What happens and why' })).toContainText(
-    'Pod web is Running.',
+    'the Pod is running',
   );
+  await leaveChapter(page);
 }
 
 export async function runAddOn(page: Page): Promise<void> {

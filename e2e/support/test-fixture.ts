@@ -1,6 +1,6 @@
 /** The Playwright fixture of the end-to-end tests. */
 import { test as base, expect as plainExpect, type Page } from '@playwright/test';
-import { enterSlowMotion } from '../../scripts/browser/moments.ts';
+import { pauseWorld } from '../../scripts/browser/moments.ts';
 import { skipFirstPage } from '../../scripts/browser/skip-first-page.ts';
 import { throttleFrames } from './throttle-frames.ts';
 
@@ -18,10 +18,8 @@ export const expect: typeof plainExpect = new Proxy(plainExpect, {
 interface Fixtures {
   /** What the browser's console said as an error, and what the page threw. Empty at the end, or the journey fails. */
   readonly complaints: string[];
-  /** The Playground in slow motion, with a booted cluster and no focus in the terminal. */
+  /** The paused Playground, with a booted cluster and no focus in the terminal. */
   readonly stage: Page;
-  /** The depth that a returning user has chosen, for lessons and for the Playground. */
-  readonly depth: 1 | 2 | 3 | undefined;
   /** The page gets every frame that the browser has: for journeys about what moves. */
   readonly isSmooth: boolean;
   /** Without it, the bare address opens the Playground. */
@@ -56,26 +54,19 @@ export const test = base.extend<Fixtures>({
     },
     { auto: true },
   ],
-  depth: [undefined, { option: true }],
   isSmooth: [false, { option: true }],
   hasFirstPage: [false, { option: true }],
   showsPods: [false, { option: true }],
-  context: async ({ context, depth, isSmooth, hasFirstPage, showsPods }, use) => {
+  context: async ({ context, isSmooth, hasFirstPage, showsPods }, use) => {
     if (showsPods) await context.addInitScript(showPodsOnLoad);
     if (!hasFirstPage) await context.addInitScript(skipFirstPage);
 
     if (!isSmooth) await context.addInitScript(throttleFrames);
-    if (depth !== undefined)
-      await context.addInitScript((chosen) => {
-        const key = 'kube-orrery.preferences';
-        if (localStorage.getItem(key) === null)
-          localStorage.setItem(key, JSON.stringify({ depth: chosen, playgroundDepth: chosen }));
-      }, depth);
     await use(context);
   },
   stage: async ({ page }, use) => {
     await page.goto('/');
-    await enterSlowMotion(page);
+    await pauseWorld(page);
     await use(page);
   },
 });

@@ -35,7 +35,7 @@ export async function goToInstant(page: Page, us: number): Promise<void> {
 
 /** Plays as fast as it goes. */
 export async function playAtMaxSpeed(page: Page): Promise<void> {
-  await page.evaluate(() => window.__orrery.playhead.setPace({ speed: 100 }));
+  await page.evaluate(() => window.__orrery.playhead.setSpeed(100));
 }
 
 /** Asks the engine for the hashes of the whole world at instants of the current branch, one after the other in the given order. */

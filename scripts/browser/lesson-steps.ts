@@ -55,7 +55,7 @@ export async function playLessonSteps(
 ): Promise<void> {
   await page.evaluate(() => {
     window.__orrery.playhead.pause();
-    window.__orrery.playhead.setPace({ speed: 100 });
+    window.__orrery.playhead.setSpeed(100);
   });
   for (const [i, step] of steps.entries()) {
     const before = steps[i - 1];

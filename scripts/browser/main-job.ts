@@ -44,11 +44,13 @@ export const MAIN_JOB: readonly JobStep[] = [
     name: 'a typed command and its Replay',
     async run(user) {
       await typeInPrompt(user, 'kubectl create deployment hello --image=nginx:1.27');
-      await user.see(PROMPT, 'deployment.apps/hello created');
-      await user.click(`${PROMPT} button`, 'Replay');
-      await user.see('button', 'Back to Live');
+      await user.see(PLAYER, 'hello');
       await user.stepUntil(PLAYER, 'creates Deployment hello, and');
       await user.click('button', 'Back to Live');
+      await user.see(PROMPT, 'deployment.apps/hello created');
+      await user.click(`${PROMPT} button`, 'Replay');
+      await user.see(PLAYER, 'hello');
+      await user.click('#transport button', 'Live');
       await user.see('button', 'Submit');
     },
   },

@@ -23,6 +23,9 @@ export interface Moment {
   readonly select?: true | 'pod' | EventFilter;
 }
 
+/** The last write of the first Pod. */
+export const POD_RUNS: Moment = { where: { kind: 'object', key: 'pods/default/web' }, at: 1, last: true };
+
 /** Virtual time within which a first Pod is surely Running, image pull included. */
 const LIFE_IN_US = 60_000_000;
 /** Within which three Pods are surely there, and every node has its rules. */
@@ -42,26 +45,26 @@ export async function waitForWorld(page: Page): Promise<void> {
   );
 }
 
-/** Switches the Playground to slow motion, which has captions, and takes the focus out of the terminal. */
-export async function enterSlowMotion(page: Page): Promise<void> {
+/** Pauses the booted cluster, and takes the focus out of the terminal. */
+export async function pauseWorld(page: Page): Promise<void> {
   await waitForWorld(page);
   await page.evaluate(() => {
-    window.__orrery.playhead.setPace({ mode: 'human', speed: 1, isStepping: false });
+    window.__orrery.playhead.pause();
     // Without a press, a terminal that is still loading would take the focus later.
     document.querySelector('#map')?.dispatchEvent(new PointerEvent('pointerdown'));
     document.querySelector<HTMLElement>('[data-session] :focus')?.blur();
   });
 }
 
-/** Runs Pod `web` in the user's own cluster and lets it play in slow motion. */
+/** Runs Pod `web` in the user's own cluster in Live. */
 export async function runPod(page: Page): Promise<void> {
-  await enterSlowMotion(page);
+  await pauseWorld(page);
   await page.evaluate(() => window.__orrery.runFirstPod());
 }
 
 /** Runs the first Pod and waits until its whole life is computed; the playhead is paused, wherever it is. */
 export async function computeFirstPodLifecycle(page: Page): Promise<void> {
-  await enterSlowMotion(page);
+  await pauseWorld(page);
   await page.evaluate(async (lifeInUs) => {
     const session = window.__orrery;
     await session.runFirstPod();
@@ -95,7 +98,7 @@ export async function performAndAdvance(page: Page, action: Action, spanInUs: nu
 
 /** A Service of three Pods that people outside send forty requests a second; the playhead stands where one goes on to another node. */
 export async function runServiceTraffic(page: Page): Promise<void> {
-  await enterSlowMotion(page);
+  await pauseWorld(page);
   const lines = [
     'kubectl create deployment shop --image=nginx:1.27 --replicas=3',
     'kubectl expose deployment shop --port=80 --type=NodePort',
@@ -109,6 +112,7 @@ export async function runServiceTraffic(page: Page): Promise<void> {
   });
   const traffic = { url, perSecond: 40, keptConnections: 0, headers: [] };
   await performAndAdvance(page, { kind: 'traffic', traffic }, TRAFFIC_RUN_IN_US);
+  await showMessages(page);
   await page.evaluate(() => {
     const { trace, playhead } = window.__orrery;
     const hop = trace.traffic.hops.findLast(
@@ -170,6 +174,32 @@ export async function openLesson(page: Page, typed: string): Promise<void> {
     undefined,
     { timeout: 120_000 },
   );
+}
+
+/** Opens the latest action's chapter, and pauses at the end of its first step. */
+export async function playLatest(page: Page): Promise<void> {
+  await page.evaluate(async () => {
+    const { player, playhead } = window.__orrery;
+    await player.playLatest({ playsOn: false });
+    playhead.finishMotion();
+  });
+}
+
+/** Opens the latest action's chapter at its last step. */
+export async function goToOutcome(page: Page): Promise<void> {
+  await playLatest(page);
+  await page.evaluate(() => {
+    const { state, playhead } = window.__orrery;
+    const outcome = state.replay?.story.steps.at(-1);
+    if (outcome === undefined) throw new Error('No chapter is open.');
+    playhead.seek(outcome.standUs);
+  });
+  await settle(page);
+}
+
+/** Slows Live down until it draws single messages. */
+export async function showMessages(page: Page): Promise<void> {
+  await page.evaluate(() => window.__orrery.playhead.setSpeed(0.001));
 }
 
 /** Pauses at the first story step whose caption code contains `code`. */

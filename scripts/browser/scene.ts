@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { LATER_IN_US, type SceneExample } from '../../src/ui/scene/testing/examples.ts';
 import type { Session } from '../../src/ui/session/session.ts';
-import { enterSlowMotion, performAndAdvance, waitForWorld } from './moments.ts';
+import { pauseWorld, performAndAdvance, waitForWorld } from './moments.ts';
 
 declare global {
   interface Window {
@@ -22,7 +22,7 @@ export async function openScene(
   await waitForWorld(page);
   await page.evaluate((name) => window.__orrery.changeWorld(name), preset);
   await page.waitForFunction((name) => window.__orrery.state.world === name, preset);
-  await enterSlowMotion(page);
+  await pauseWorld(page);
   await performAndAdvance(page, { kind: 'kubectl', session: 't1', line: setup, files }, SETUP_IN_US);
   if (fault !== undefined) await performAndAdvance(page, { kind: 'fault', fault }, 1000);
   const spanInUs = later === undefined ? STORY_IN_US : LATER_IN_US;

@@ -11,15 +11,15 @@ import { toEngineAction } from '../../src/lessons/format/lesson-action.ts';
 import { readLessonFolder } from '../build/lesson-files.ts';
 import {
   computeFirstPodLifecycle,
-  enterSlowMotion,
+  pauseWorld,
   type EventFilter,
   goTo,
-  goToStoryStep,
   type Moment,
   openLesson,
   performAndAdvance,
   runServiceTraffic,
   settle,
+  showMessages,
   waitForWorld,
 } from '../browser/moments.ts';
 import { openPageHarness, type PageHarness } from '../browser/page.ts';
@@ -38,8 +38,8 @@ type ShotView = Partial<SessionState> & { readonly xray?: string };
 
 interface Shot {
   readonly name: string;
-  /** An event of the first Pod's life, or the part of a code by which the page tells a beat of it; without it nothing was done yet. */
-  readonly moment?: Moment | string;
+  /** An event of the first Pod's life. Without it, nothing has been done yet. */
+  readonly moment?: Moment;
   /** People outside send requests to a Service. */
   readonly hasTraffic?: true;
   /** The lesson on lost requests was played, and then rerun with a preStop delay. */
@@ -97,9 +97,9 @@ const FULL_CLUSTER = { state: 'hands-on-full', runsOnInUs: 8_000_000, size: LAPT
 
 /** What a newcomer sees, in both themes. */
 const STORY: readonly Shot[] = THEMES.flatMap((theme) => [
-  { name: `first-visit-${theme}`, state: 'first-page', view: { depth: 1, theme }, size: LAPTOP },
-  { name: `ending-${theme}`, moment: 'captions.story.end-pod', view: { depth: 1, theme }, size: LAPTOP },
-  { name: `scene-${theme}`, state: 'decision-scene', view: { depth: 1, theme }, size: PROJECTOR },
+  { name: `first-visit-${theme}`, state: 'first-page', view: { theme }, size: LAPTOP },
+  { name: `ending-${theme}`, state: 'first-pod-story', view: { theme }, size: LAPTOP },
+  { name: `scene-${theme}`, state: 'decision-scene', view: { theme }, size: PROJECTOR },
 ]);
 
 /** What a class and its teacher see. */
@@ -111,12 +111,12 @@ const CLASS: readonly Shot[] = [
       view: { theme },
       size: LAPTOP,
     },
-    { name: `lesson-${theme}`, lesson: 'node-unplugged@6', view: { depth: 1, theme }, size: LAPTOP },
-    { name: `presenter-${theme}`, ...PRESENTED, view: { depth: 1, theme } },
+    { name: `lesson-${theme}`, lesson: 'node-unplugged@6', view: { theme }, size: LAPTOP },
+    { name: `presenter-${theme}`, ...PRESENTED, view: { theme } },
     {
       name: `storyboard-${theme}`,
-      moment: 'captions.story.end-pod',
-      view: { depth: 1, theme, overlay: 'take-home' },
+      state: 'first-pod-story',
+      view: { theme, overlay: 'take-home' },
       press: /Storyboard/,
       size: LAPTOP,
     },
@@ -126,7 +126,7 @@ const CLASS: readonly Shot[] = [
     name: 'code',
     isPublished: true,
     lesson: 'it-comes-back@6',
-    view: { depth: 1, overlay: 'code' },
+    view: { overlay: 'code' },
     size: PROJECTOR,
   },
 ];
@@ -145,7 +145,7 @@ const SHOTS: readonly Shot[] = [
   { name: 'hands-on-full', ...FULL_CLUSTER, view: { theme: 'light' } },
   { name: 'hands-on-full-zh', ...FULL_CLUSTER, view: CHINESE },
   { name: 'lessons-index-zh', state: 'lessons-index', view: CHINESE, size: LAPTOP },
-  { name: 'presenter-zh', ...PRESENTED, view: { ...CHINESE, depth: 1 } },
+  { name: 'presenter-zh', ...PRESENTED, view: CHINESE },
   { name: 'snapshot', state: 'snapshot-pending', view: { theme: 'light' }, size: LAPTOP },
   { name: 'snapshot-zh', state: 'snapshot-pending', view: CHINESE, size: LAPTOP },
   ...STORY,
@@ -155,7 +155,7 @@ const SHOTS: readonly Shot[] = [
     hasTraffic: true as const,
     view: { theme, isTerminalFolded: true },
   })),
-  { name: 'lost-requests', isLost: true, view: { depth: 1 } },
+  { name: 'lost-requests', isLost: true },
   ...THEMES.flatMap((theme): readonly Shot[] => [
     {
       name: `runtimes-${theme}`,
@@ -168,15 +168,15 @@ const SHOTS: readonly Shot[] = [
   ...THEMES.flatMap((theme): readonly Shot[] => [
     {
       name: `projector-${theme}`,
-      moment: 'captions.bind',
-      view: { depth: 2, textSize: 'large', theme },
+      state: 'first-pod-bind',
+      view: { textSize: 'large', theme },
       size: PROJECTOR,
     },
     {
       name: `share-${theme}`,
       isPublished: true,
-      moment: 'captions.story.end-pod',
-      view: { depth: 1, overlay: 'share', theme },
+      state: 'first-pod-story',
+      view: { overlay: 'share', theme },
       size: LAPTOP,
     },
   ]),
@@ -193,13 +193,13 @@ const SHOTS: readonly Shot[] = [
   {
     name: 'wire-trace',
     moment: { where: REPORTED.where, at: 0.5 },
-    view: { depth: 3, bottomTab: 'trace' },
+    view: { bottomTab: 'trace' },
     size: DESKTOP,
   },
   {
     name: 'story-zh',
     state: 'first-page',
-    view: { depth: 1, locale: 'zh-CN', theme: 'light' },
+    view: { locale: 'zh-CN', theme: 'light' },
     size: LAPTOP,
   },
   {
@@ -251,10 +251,12 @@ async function take(stage: PageHarness, shot: Shot, path: string): Promise<void>
   await live(page, shot);
   if (shot.runsOnInUs !== undefined) await runOn(page, shot.runsOnInUs);
   const { overlay = null, ...view } = shot.view ?? {};
-  await dress(page, { theme: 'dark', locale: 'en', depth: 2, ...view });
+  await dress(page, { theme: 'dark', locale: 'en', ...view });
   if (shot.panelsInPx !== undefined) await shrinkPanels(page, shot.panelsInPx);
-  if (typeof shot.moment === 'string') await goToStoryStep(page, shot.moment);
-  else if (shot.moment !== undefined) await goTo(page, shot.moment);
+  if (shot.moment !== undefined) {
+    await showMessages(page);
+    await goTo(page, shot.moment);
+  }
   if (view.xray !== undefined)
     await page.getByRole('button', { name: 'Whole cluster', exact: true }).waitFor();
   // Prometheus and Elasticsearch have to be asked first.
@@ -293,8 +295,7 @@ const REPLACED_IN_US = 30_000_000;
 
 /** Performs the lesson's actions in the Playground, and takes the first suggestion, which shows both runs side by side. */
 async function liveLostRequests(page: Page): Promise<void> {
-  await waitForWorld(page);
-  await enterSlowMotion(page);
+  await pauseWorld(page);
   const { lesson } = readLessonFolder(
     join(import.meta.dirname, '../../src/lessons/content/rolling-update-loses-requests'),
   );
@@ -314,7 +315,7 @@ async function liveScenario(page: Page, name: string, untilInSeconds: number): P
   const path = join(import.meta.dirname, `../../src/engine/world/scenarios/${name}.yaml`);
   const { preset, steps } = parseScenario(readFileSync(path, 'utf8'));
   await page.evaluate((world) => window.__orrery.changeWorld(world), preset);
-  await enterSlowMotion(page);
+  await pauseWorld(page);
   const untilUs = untilInSeconds * 1_000_000;
   for (const { atUs, action } of [
     ...steps.filter((step) => step.atUs < untilUs),

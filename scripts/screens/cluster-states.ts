@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import type { Node } from '../../src/kube/types/node.ts';
 import type { Fault } from '../../src/protocol/fault.ts';
-import { performAndAdvance, waitForWorld } from '../browser/moments.ts';
+import { performAndAdvance, showMessages, waitForWorld } from '../browser/moments.ts';
 
 const SECOND_IN_US = 1_000_000;
 const FILES = { 'shop.yaml': readFileSync(join(import.meta.dirname, 'shop.yaml'), 'utf8') };
@@ -89,10 +89,10 @@ export const CLUSTER_STATES: Readonly<Record<string, (page: Page) => Promise<voi
     await inject(page, { kind: 'stop', part: 'kube-scheduler/cp-1' });
     await inject(page, { kind: 'isolate', part: 'etcd-3' }, 25);
   },
-  async 'cluster-slow-motion'(page) {
+  async 'cluster-messages'(page) {
     await openWithApps(page, 'ha+dns', 3);
     await run(page, 'kubectl run web --image=nginx:1.27', 1);
-    await page.getByRole('button', { name: /^(Back|上一步)$/ }).click();
+    await showMessages(page);
     await page.evaluate(() => {
       const session = window.__orrery;
       const hop = session.trace.hops.findLast(

@@ -6,10 +6,12 @@ import type { CanvasView, SessionState } from '../../src/ui/session/state.ts';
 import { decisionCanvas } from '../../src/ui/session/testing/canvases.ts';
 import {
   computeFirstPodLifecycle,
-  enterSlowMotion,
+  pauseWorld,
+  goToOutcome,
   goToStoryStep,
   openLesson,
   performAndAdvance,
+  playLatest,
   runServiceTraffic,
   waitForWorld,
 } from '../browser/moments.ts';
@@ -72,17 +74,11 @@ async function inspect(page: Page, key: string, inspectorTab: SessionState['insp
   await show(page, { inspectorTab });
 }
 
-async function firstPodAt(page: Page, captionCode: string, view: Partial<SessionState> = {}): Promise<void> {
-  await computeFirstPodLifecycle(page);
-  await show(page, view);
-  await goToStoryStep(page, captionCode);
-}
-
-async function failToPull(page: Page, view: Partial<SessionState>): Promise<void> {
-  await enterSlowMotion(page);
-  await show(page, view);
+async function failToPull(page: Page): Promise<void> {
+  await pauseWorld(page);
   const line = 'kubectl run web --image=myapp:dev';
   await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 8_000_000);
+  await goToOutcome(page);
   await page.locator('[data-caption] [data-problem="true"]').waitFor();
 }
 
@@ -92,7 +88,10 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
   ...CONTROL_PLANE_STATES,
   ...KUBELET_STATES,
   ...XRAY_STATES,
-  'first-pod-story': (page) => firstPodAt(page, 'captions.story.end-pod', { depth: 1 }),
+  async 'first-pod-story'(page) {
+    await computeFirstPodLifecycle(page);
+    await goToOutcome(page);
+  },
   'decision-scene': async (page) => {
     await openScene(page, SCENE_EXAMPLES['first-pod'] as SceneExample);
     await goToStoryStep(page, 'scene.schedule.choose');
@@ -103,9 +102,12 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
     await page.getByRole('button', { name: 'Details' }).click();
     await page.getByRole('table').waitFor();
   },
-  'first-pod-components': (page) => firstPodAt(page, 'captions.bind', { depth: 2 }),
-  'caption-root-cause': (page) => failToPull(page, { depth: 1 }),
-  'caption-root-cause-playground': (page) => failToPull(page, { depth: 2 }),
+  async 'first-pod-bind'(page) {
+    await computeFirstPodLifecycle(page);
+    await playLatest(page);
+    await goToStoryStep(page, 'stage.bind');
+  },
+  'caption-root-cause': failToPull,
   'lesson-question': (page) => openLesson(page, 'node-unplugged@6'),
   'lesson-rollout': (page) => openLesson(page, 'it-comes-back@6'),
   'lesson-objects-rollout': (page) => openLesson(page, 'why-three-objects@7'),
@@ -141,13 +143,13 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
     await openPlayground(page);
     await run(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3', START_UP_IN_US);
     await page.getByRole('button', { name: /Replay/ }).click();
-    await page.getByRole('button', { name: 'Back to Live' }).waitFor();
+    await page.getByRole('list', { name: 'Chapters and steps' }).waitFor();
     await goToStoryStep(page, 'create');
   },
   async 'playground-replay-rollout'(page) {
     await runServiceTraffic(page);
     await show(page, { selection: null });
-    await page.evaluate(() => window.__orrery.playhead.setPace({ mode: 'ratio', speed: 1 }));
+    await page.evaluate(() => window.__orrery.playhead.setSpeed(1));
     await run(page, 'kubectl set image deployment/shop nginx=nginx:1.28', 30 * SECOND_IN_US);
     await page.getByRole('button', { name: /^Replay: kubectl set image/ }).click();
     await page.getByRole('button', { name: /^Each time a new Pod/ }).waitFor();

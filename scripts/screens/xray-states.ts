@@ -1,13 +1,13 @@
 /** The X-rays of etcd, the scheduler and a node's kernel, as Present shows them. */
 import type { Page } from '@playwright/test';
 import { insideCanvas } from '../../src/ui/session/testing/canvases.ts';
-import { computeFirstPodLifecycle, goToStoryStep, runServiceTraffic } from '../browser/moments.ts';
+import { computeFirstPodLifecycle, goTo, POD_RUNS, runServiceTraffic } from '../browser/moments.ts';
 
 type Enter = (page: Page) => Promise<void>;
 
 async function runFirstPod(page: Page): Promise<void> {
   await computeFirstPodLifecycle(page);
-  await goToStoryStep(page, 'captions.story.end-pod');
+  await goTo(page, POD_RUNS);
 }
 
 const states = (name: string, xray: string, views: readonly string[], prepare: Enter) =>
