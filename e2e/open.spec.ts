@@ -34,8 +34,8 @@ test('the page contacts no other host, except for a download that the user allow
     await page.goto('/?mode=playground');
     await computeFirstPodLifecycle(page);
     await page.getByRole('tab', { name: 'Editor' }).click();
-    for (const tab of ['Resources', 'Events', 'Trace', 'Faults']) await openTab(page, tab);
-    await page.getByRole('tab', { name: 'Trace' }).click();
+    for (const tab of ['Resources', 'Events', 'Faults', 'Trace']) await openTab(page, tab);
+    await page.getByRole('radio', { name: 'Requests' }).click();
     await expect(page.getByRole('region', { name: 'Requests', exact: true })).toBeVisible();
   });
   expect(foreign.map((request) => request.url())).toEqual([]);

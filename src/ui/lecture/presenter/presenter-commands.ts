@@ -8,21 +8,25 @@ import {
   Maximize,
   AppWindow,
   MonitorOff,
+  Network,
   Pen,
   Play,
   QrCode,
   Repeat,
+  Server,
+  Share2,
   SkipBack,
   Terminal,
   X,
 } from 'lucide-react';
 import { isComponent } from '../../session/inspection.ts';
-import { closeForNext, isPanelInFront } from '../../session/citation.ts';
+import { isPanelInFront } from '../../session/citation.ts';
 import { stepArchitecture } from '../../architecture/stepping.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import { findOverlay, isArchitectureAlone } from '../../session/canvas.ts';
 import { closeOnCanvas } from '../../session/change-canvas.ts';
 import { isPlaceReady } from '../../session/place.ts';
+import { openSection } from '../../session/places/sections.ts';
 import { activeRun, goToItem, isCovered, isPlaylistLoading } from '../playlist/run.ts';
 import { hasStep } from '../playlist/show-item.ts';
 import { restartPresentation } from './restart.ts';
@@ -67,7 +71,7 @@ function moveStep(controller: PresenterController, direction: 1 | -1): void {
 function step(controller: PresenterController, direction: 1 | -1): void {
   const { session } = controller;
   controller.store.setState({ hasTools: false });
-  if (direction === 1) closeForNext(session);
+  if (direction === 1) session.player.closePanel();
   // A replay moves through the past of the lesson, whose questions must stay as they are.
   if (session.playhead.isReplaying || session.state.player.status === 'scene')
     return session.player.step(direction);
@@ -205,6 +209,27 @@ export const presenterCommands = {
 
 /** In the order of the tools; stepping and playing have buttons of their own. */
 export const presenterTools: readonly PresenterCommand[] = [
+  {
+    id: 'architecture',
+    name: 'shell.view.architecture',
+    icon: Network,
+    keys: [],
+    run: ({ session }) => openSection(session, 'architecture'),
+  },
+  {
+    id: 'playground',
+    name: 'shell.mode.playground',
+    icon: Server,
+    keys: [],
+    run: ({ session }) => openSection(session, 'playground'),
+  },
+  {
+    id: 'share',
+    name: 'story.share',
+    icon: Share2,
+    keys: [],
+    run: ({ session }) => session.set({ overlay: 'share' }),
+  },
   // Its key is handled by the page's command of the same ID.
   {
     id: 'terminal',

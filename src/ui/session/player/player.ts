@@ -3,14 +3,14 @@ import { type Actor, createActor, fromPromise } from 'xstate';
 import { storyStepAt } from '../../narration/story-step.ts';
 import { commandsIn, runningPrompt } from '../../trace/terminal-commands.ts';
 import { CLOSE_UPS, decisionPodOf, isOpenOnCanvas, savedCanvas, without, withView } from '../canvas.ts';
-import { closeForNext } from '../citation.ts';
 import { permits } from '../permissions.ts';
-import { isClusterOnScreen, labRulesOf } from '../place.ts';
-import type { Session } from '../session.ts';
+import { isClusterOnScreen } from '../place.ts';
+import type { PlayerHost } from '../player-host.ts';
 import type { PlayerStatus, Replay, SessionState } from '../state.ts';
+import { chapterBefore, moveInLive, unplayedOf } from './chapter-choice.ts';
 import { ChapterQueue } from './chapter-queue.ts';
 import type { ChapterStory } from './chapter-story.ts';
-import { type Chapter, type Prompt, promptsIn } from './chapters.ts';
+import type { Chapter, Prompt } from './chapters.ts';
 import { focusClusterOf, loadStory, restoreTraceOf, whenApplied } from './load-chapter.ts';
 import { moveWithin, type NextMove } from './next-move.ts';
 import { playerChart, type PlayerEvent } from './player.chart.ts';
@@ -40,7 +40,7 @@ const STATUSES: readonly (readonly [PlayerStatus, unknown])[] = [
 ];
 
 export class Player {
-  readonly #session: Session;
+  readonly #session: PlayerHost;
   readonly #actor: Actor<typeof playerChart>;
   readonly #queue = new ChapterQueue();
   /** The chapter that is loading. Null stands for the action that has just been taken. */
@@ -54,7 +54,7 @@ export class Player {
   #playsOn = false;
   #way: (Pick<Replay, 'returnUs' | 'returnView'> & { readonly wasPlaying: boolean }) | undefined;
 
-  constructor(session: Session) {
+  constructor(session: PlayerHost) {
     this.#session = session;
     const { playhead } = session;
     const chart = playerChart.provide({
@@ -69,7 +69,7 @@ export class Player {
         forget: () => this.#forget(),
         holdCluster: () => this.#holdCluster(),
         interrupt: () => this.#interrupt(),
-        keepLongStory: () => this.#keepLongStory(),
+        keepLongStories: () => this.#keepLongStories(),
         playStep: () => this.#playStep(),
         queueEarlier: () => this.#queueEarlier(),
         queueUnplayed: () => this.#queueUnplayed(),
@@ -134,7 +134,7 @@ export class Player {
       case 'lesson':
         return moveWithin(storySteps, playhead) ?? { kind: 'end' };
       case 'live':
-        return this.#moveInLive();
+        return moveInLive(this.#session, this.#queue);
     }
   }
 
@@ -142,10 +142,16 @@ export class Player {
   step(direction: 1 | -1): void {
     const session = this.#session;
     if (direction === -1) return this.#press('back');
-    closeForNext(session);
+    this.closePanel();
     // The press means the action that is still on its way to the engine.
     if (this.#status === 'live' && session.playhead.isActing) void this.playLatest({ playsOn: false });
     else this.#press('next');
+  }
+
+  /** Next gives the picture its room back, unless the selection is pinned. */
+  closePanel(): void {
+    const { selection, pinned } = this.#session.state;
+    if (selection !== null && !pinned) this.#session.select(null);
   }
 
   /** Plays these actions from their start, one after the other. Resolves when the first is on screen. */
@@ -259,45 +265,20 @@ export class Player {
     const story = this.#story;
     if (story === undefined || state.player.status !== 'playing' || !playhead.isReplaying) return;
     const { us } = playhead;
-    const [first, last] = [story.steps[0], story.steps.at(-1)];
-    if (state.replay?.returnUs === undefined) playhead.playedToUs = Math.max(playhead.playedToUs, us);
-    const isPastEnd = us >= (last?.standUs ?? 0) + 1;
+    const [first] = story.steps;
+    // The frame that passes the end may go far beyond it.
+    const shownUs = Math.min(us, story.resultUs);
+    if (state.replay?.returnUs === undefined) playhead.playedToUs = Math.max(playhead.playedToUs, shownUs);
+    const isPastEnd = us >= story.resultUs + 1;
     const isBeforeStart = us < Math.min(story.action.atUs, Math.floor(first?.atUs ?? 0));
     if (!isPastEnd && !isBeforeStart) return;
     if (isPastEnd ? this.#staysOpen : this.#options.staysOpen) {
-      playhead.seek(isPastEnd ? (last?.standUs ?? us) : Math.ceil(first?.atUs ?? us));
+      playhead.seek(isPastEnd ? story.resultUs : Math.ceil(first?.atUs ?? us));
       playhead.pause();
     } else {
       this.#playsOn = playhead.playing;
       this.#send(isPastEnd ? 'end' : 'rewind');
     }
-  }
-
-  /** The user's actions on this branch up to an instant. A lab's setup is not among them. */
-  #promptsUpTo(us: number): readonly Prompt[] {
-    const { wholeTrace, state } = this.#session;
-    if (!permits(state, 'rewind')) return [];
-    const fromUs = labRulesOf(state)?.startUs ?? 0;
-    return promptsIn(wholeTrace).filter(({ atUs }) => atUs >= fromUs && atUs <= us);
-  }
-
-  /** Those that a copy of a cluster has inherited are not new. */
-  #unplayed(): readonly Prompt[] {
-    const { playhead, state } = this.#session;
-    const forkAtUs = state.branches.find(({ id }) => id === state.branch)?.forkAtUs ?? 0;
-    const prompts = this.#promptsUpTo(playhead.us).filter(({ atUs }) => atUs >= forkAtUs);
-    const latest = prompts.at(-1);
-    return latest !== undefined && this.#queue.isNew(latest) ? prompts : [];
-  }
-
-  #moveInLive(): NextMove {
-    const { playhead, state } = this.#session;
-    // A chapter would end the comparison.
-    if (state.compare !== null) return { kind: 'skip' };
-    const prompt = this.#unplayed().at(-1);
-    const chapter = prompt === undefined ? this.#queue.waiting[0] : { prompt };
-    if (chapter !== undefined) return { kind: 'chapter', chapter };
-    return { kind: playhead.isInPast ? 'live' : 'skip' };
   }
 
   /** A Pod's path may go on in time that is still to be computed. */
@@ -309,13 +290,7 @@ export class Player {
   }
 
   #earlierChapter(): Chapter | undefined {
-    const { playhead, state } = this.#session;
-    if (!permits(state, 'live') || state.compare !== null) return undefined;
-    const current = this.#story?.chapter.prompt;
-    const played = this.#queue.played.at(-1);
-    if (played !== undefined && (current !== undefined || this.#unplayed().length === 0)) return played;
-    const prompt = this.#promptsUpTo(playhead.us).findLast(({ id }) => id < (current?.id ?? Infinity));
-    return prompt && { prompt };
+    return chapterBefore(this.#session, this.#queue, this.#story?.chapter);
   }
 
   #queueEarlier(): void {
@@ -324,13 +299,15 @@ export class Player {
     const queue = this.#queue;
     if (earlier === queue.played.at(-1)) queue.takePlayed();
     else queue.dropRestOf(earlier.prompt);
-    if (this.#story !== undefined) queue.addFirst({ ...this.#story.chapter, opensAtUs: undefined });
+    const { us, playedToUs } = this.#session.playhead;
+    const current = this.#story?.chapter;
+    if (current !== undefined) queue.addFirst({ ...current, opensAtUs: undefined });
     this.#story = undefined;
-    queue.addFirst({ ...earlier, opensAtUs: this.#session.playhead.playedToUs });
+    queue.addFirst({ ...earlier, opensAtUs: current === undefined ? us : playedToUs });
   }
 
   #queueUnplayed(): void {
-    this.#queue.addLatest(this.#unplayed());
+    this.#queue.addLatest(unplayedOf(this.#session, this.#queue));
   }
 
   #holdCluster(): void {
@@ -381,7 +358,7 @@ export class Player {
       if (chapter.afterUs === undefined) return;
       const story = await loadStory(this.#session, chapter, signal);
       if (signal.aborted) return;
-      this.#queue.replace(chapter, story && { ...chapter, stepCount: story.steps.length });
+      this.#queue.replace(chapter, story && { ...chapter, resultUs: story.resultUs });
       this.#publish();
     }
   }
@@ -396,8 +373,7 @@ export class Player {
     const { returnUs, returnView } = this.#way ?? {};
     const fromUs = Math.max(chapter.afterUs ?? Infinity, Math.min(playhead.playedToUs, first.standUs));
     session.compare(null);
-    // The Evidence panel would take the picture's room.
-    if (!state.pinned) session.select(null);
+    this.closePanel();
     // A form or Why Pending stays open, hidden until the chapter ends.
     const canvas = without(state.canvas, ...CLOSE_UPS, 'composer');
     this.#story = story;
@@ -416,12 +392,11 @@ export class Player {
     this.#begin(story);
   }
 
-  #begin({ chapter: { opensAtUs }, steps }: ChapterStory): void {
+  #begin({ chapter: { opensAtUs }, steps, resultUs }: ChapterStory): void {
     const { playhead, state } = this.#session;
     const [step] = steps;
     if (step === undefined) return;
-    const lastUs = steps.at(-1)?.standUs ?? step.standUs;
-    if (opensAtUs !== undefined) playhead.seek(Math.max(Math.ceil(step.atUs), Math.min(opensAtUs, lastUs)));
+    if (opensAtUs !== undefined) playhead.seek(Math.max(Math.ceil(step.atUs), Math.min(opensAtUs, resultUs)));
     else if (this.#playsOn && !state.reducedMotion) playhead.play();
     else playhead.playStep(step);
   }
@@ -450,9 +425,9 @@ export class Player {
     if (story === undefined) return;
     this.#story = undefined;
     const { us } = this.#session.playhead;
-    const stepCount = Math.max(1, story.steps.filter(({ atUs }) => atUs <= us).length);
-    const untilUs = stepCount < story.steps.length ? us : story.chapter.untilUs;
-    this.#queue.addPlayed({ ...story.chapter, opensAtUs: undefined, untilUs, stepCount });
+    const shownUs = Math.max(us, story.steps[0]?.atUs ?? us);
+    const untilUs = story.steps.some(({ atUs }) => atUs > shownUs) ? shownUs : story.chapter.untilUs;
+    this.#queue.addPlayed({ ...story.chapter, opensAtUs: undefined, untilUs });
   }
 
   /** Finishes the step on screen, and queues those after it. */
@@ -465,24 +440,26 @@ export class Player {
     const step = storyStepAt(story.steps, playhead.us) ?? story.steps[0];
     if (step === undefined || this.#way?.returnUs !== undefined) return;
     playhead.playedToUs = Math.max(playhead.playedToUs, step.standUs);
-    const stepCount = story.steps.length - 1 - story.steps.indexOf(step);
+    const { resultUs } = story;
     const { prompt, untilUs } = story.chapter;
     const lastsToUs = Math.min(story.endUs, Math.floor(playhead.playedToUs));
-    if (stepCount > 0) this.#queue.addFirst({ prompt, untilUs, afterUs: step.standUs, lastsToUs, stepCount });
+    if (step.standUs < resultUs)
+      this.#queue.addFirst({ prompt, untilUs, afterUs: step.standUs, lastsToUs, resultUs });
     this.#notePlayed();
   }
 
-  #keepLongStory(): void {
+  #keepLongStories(): void {
     const { playhead } = this.#session;
     const story = this.#story;
-    const resultUs = story?.steps.at(-1)?.standUs ?? 0;
-    this.#queue.waiting = [];
+    const isLong = ({ resultUs = 0 }: Pick<Chapter, 'resultUs'>) =>
+      resultUs - playhead.playedToUs > SHORT_STORY_IN_US;
+    this.#queue.waiting = this.#queue.waiting.filter(isLong);
     this.#loading = null;
-    if (resultUs - playhead.playedToUs > SHORT_STORY_IN_US) return this.#interrupt();
+    if (story !== undefined && isLong(story)) return this.#interrupt();
     if (story === undefined || this.#way?.returnUs !== undefined) return;
-    playhead.playedToUs = Math.max(playhead.playedToUs, resultUs);
+    playhead.playedToUs = Math.max(playhead.playedToUs, story.resultUs);
     if (story.chapter.prompt.kind === 'log') this.finishCommand(story.chapter.prompt.source);
-    this.#queue.addPlayed({ ...story.chapter, opensAtUs: undefined, stepCount: story.steps.length });
+    this.#queue.addPlayed({ ...story.chapter, opensAtUs: undefined });
     this.#story = undefined;
   }
 
