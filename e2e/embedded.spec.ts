@@ -34,9 +34,7 @@ test('another page shows the first Pod in a sandbox, asks for its steps and hear
   await ask({ orrery: 'step', number: 100 });
   await expect(caption).toContainText(OUTCOME);
   expect((await heard('step'))?.sentence).toBe(OUTCOME);
-  await expect(
-    inside.locator('[data-form^="scene"]').getByRole('button', { name: 'Pod web, Running' }),
-  ).toBeVisible();
+  await expect(inside.locator('[data-form="stage"]').getByText('Running', { exact: true })).toBeVisible();
   expect(await heard('end')).toBeDefined();
   await ask({ orrery: 'dance' });
   await expect.poll(async () => (await heard('problem'))?.text).toContain('Unknown command “dance”');

@@ -4,6 +4,7 @@ import { goTo, showMessages } from '../scripts/browser/moments.ts';
 import { expectAccessible } from './support/axe.ts';
 import { waitForCamera } from './support/camera.ts';
 import { expect, test } from './support/test-fixture.ts';
+import { advanceBy, expectActionCount } from './support/time.ts';
 
 test.use({ showsPods: true });
 
@@ -35,10 +36,17 @@ test('the first Pod’s messages move, and the keyboard and the mouse reach them
     await tabTo(page, 'Run an nginx Pod');
     await showMessages(page);
     await page.keyboard.press('Enter');
+    await expectActionCount(page, 1);
+    await advanceBy(page, 10_000_000);
+    await goTo(page, { where: { kind: 'hop', verb: 'GET', from: 'kubectl' }, at: 0.2 });
     const request = messages.getByRole('button', { name: /^GET \/api.* from kubectl/ }).first();
     await expect(request).toBeVisible();
     const first = await request.boundingBox();
-    await expect.poll(async () => (await request.boundingBox())?.x ?? -1).not.toBe(first?.x);
+    // At the menu's lowest speed, the request could arrive before it is measured again.
+    await page.evaluate(() => window.__orrery.playhead.setSpeed(0.00001));
+    await page.getByRole('button', { name: 'Play', exact: true }).press('Enter');
+    await expect.poll(async () => (await request.boundingBox())?.x).not.toBe(first?.x);
+    await showMessages(page);
   });
 
   await test.step('no pixel changes during a pause', async () => {
@@ -52,7 +60,6 @@ test('the first Pod’s messages move, and the keyboard and the mouse reach them
   });
 
   await test.step('arrow keys follow the wires to a message, and Enter inspects it', async () => {
-    await page.evaluate(() => window.__orrery.waitForFrontier(window.__orrery.playhead.us + 10_000_000));
     await goTo(page, { where: { kind: 'hop', verb: 'POST', from: 'kubectl' }, at: 0.5 });
     await tabTo(page, 'Cluster');
     await page.keyboard.press('ArrowRight');

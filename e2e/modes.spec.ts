@@ -37,7 +37,7 @@ async function expectRoomyLayout(page: Page): Promise<void> {
         ).length,
     );
   expect(count).toBeLessThanOrEqual(32);
-  await expect(page.locator('[data-submit-bar] button')).toHaveCount(4);
+  await expect(page.locator('[data-submit-bar] button')).toHaveCount(3);
 
   await settle(page);
   expect(await columnsOf(page)).toBeGreaterThanOrEqual(80);

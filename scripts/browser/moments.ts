@@ -185,9 +185,9 @@ export async function playLatest(page: Page): Promise<void> {
   });
 }
 
-/** Opens the latest action's chapter at its last step. */
+/** Goes to the last step of the open chapter, or else of the latest action's. */
 export async function goToOutcome(page: Page): Promise<void> {
-  await playLatest(page);
+  if (await page.evaluate(() => window.__orrery.state.replay === null)) await playLatest(page);
   await page.evaluate(() => {
     const { state, playhead } = window.__orrery;
     const outcome = state.replay?.story.steps.at(-1);
