@@ -1,11 +1,12 @@
 /** What needs a browser while the first Pod starts: motion, the tab order, the camera and hit testing. */
 import type { Page } from '@playwright/test';
-import { goTo } from '../scripts/browser/moments.ts';
+import { goTo, showMessages } from '../scripts/browser/moments.ts';
 import { expectAccessible } from './support/axe.ts';
 import { waitForCamera } from './support/camera.ts';
 import { expect, test } from './support/test-fixture.ts';
+import { advanceBy, expectActionCount } from './support/time.ts';
 
-test.use({ depth: 2, showsPods: true });
+test.use({ showsPods: true });
 
 const TABS_MAX = 60;
 
@@ -33,11 +34,19 @@ test('the first Pod’s messages move, and the keyboard and the mouse reach them
   await test.step('Tab reaches the start button, and the first request moves', async () => {
     await page.getByRole('link', { name: 'Skip to the scene' }).focus();
     await tabTo(page, 'Run an nginx Pod');
+    await showMessages(page);
     await page.keyboard.press('Enter');
+    await expectActionCount(page, 1);
+    await advanceBy(page, 10_000_000);
+    await goTo(page, { where: { kind: 'hop', verb: 'GET', from: 'kubectl' }, at: 0.2 });
     const request = messages.getByRole('button', { name: /^GET \/api.* from kubectl/ }).first();
     await expect(request).toBeVisible();
     const first = await request.boundingBox();
-    await expect.poll(async () => (await request.boundingBox())?.x ?? -1).not.toBe(first?.x);
+    // At the menu's lowest speed, the request could arrive before it is measured again.
+    await page.evaluate(() => window.__orrery.playhead.setSpeed(0.00001));
+    await page.getByRole('button', { name: 'Play', exact: true }).press('Enter');
+    await expect.poll(async () => (await request.boundingBox())?.x).not.toBe(first?.x);
+    await showMessages(page);
   });
 
   await test.step('no pixel changes during a pause', async () => {
@@ -51,7 +60,6 @@ test('the first Pod’s messages move, and the keyboard and the mouse reach them
   });
 
   await test.step('arrow keys follow the wires to a message, and Enter inspects it', async () => {
-    await page.evaluate(() => window.__orrery.waitForFrontier(window.__orrery.playhead.us + 10_000_000));
     await goTo(page, { where: { kind: 'hop', verb: 'POST', from: 'kubectl' }, at: 0.5 });
     await tabTo(page, 'Cluster');
     await page.keyboard.press('ArrowRight');
@@ -93,17 +101,15 @@ test('the first Pod’s messages move, and the keyboard and the mouse reach them
     await expect(inspector.getByRole('heading', { name: 'Link' })).toBeVisible();
   });
 
-  await test.step('Go to and the pace settings are accessible', async () => {
+  await test.step('Go to and the speed menu are accessible', async () => {
     await page.keyboard.press('g');
     const sheet = page.getByRole('dialog', { name: 'Go to a step' });
     await sheet.getByRole('combobox').fill('3');
     await expect(sheet.getByRole('option').first()).toBeVisible();
     await expectAccessible(page, 'Go to');
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: /^Pace/ }).click();
-    const speed = page.getByRole('slider', { name: 'Speed, logarithmic' });
-    await speed.press('End');
-    await expect(speed).toHaveAttribute('aria-valuetext', '× 100');
-    await expectAccessible(page, 'the pace settings');
+    await page.getByRole('button', { name: 'Speed: 1/1000×' }).click();
+    await expect(page.getByRole('menu').getByText('100×', { exact: true })).toBeVisible();
+    await expectAccessible(page, 'the speed menu');
   });
 });
