@@ -123,9 +123,8 @@ test('a message in flight is dropped with the keyboard, and Undo brings it back'
 test('a link is cut from its menu, which changes the trace’s hash', async () => {
   const page = await openPaused();
   const laterUs = nowUs(page) + 2_000_000;
-  await page.keyboard.press('2');
-  await page.getByRole('button', { name: 'Raft from etcd-1 to etcd-2' }).press('Shift+F10');
-  await page.getByRole('menuitem', { name: 'Cut etcd-1 ↔ etcd-2' }).click();
+  await page.getByRole('button', { name: 'HTTP request from kubectl to load-balancer' }).press('Shift+F10');
+  await page.getByRole('menuitem', { name: 'Cut kubectl ↔ load-balancer' }).click();
   await expect(buttonOf(page, /^1 fault/)).toBeVisible();
   await advanceBy(page, 2_000_000);
   const cut = await hashesAt(page, laterUs);

@@ -4,7 +4,14 @@ import { goToPost, openWithFirstPod, phaseOfWeb, RUN_WEB, selectPost } from './s
 import { podRow, showPods } from './support/pods.ts';
 import { buttonOf, captionOf, inspectorOf, messagesInFlight } from './support/regions.ts';
 import { openPaused } from './support/paused.ts';
-import { advanceBy, expectOneInstant, goToEvent, goToInstant, playLatest, runAndAdvance } from './support/time.ts';
+import {
+  advanceBy,
+  expectOneInstant,
+  goToEvent,
+  goToInstant,
+  playLatest,
+  runAndAdvance,
+} from './support/time.ts';
 
 /** A text code without a translation is shown as it is. */
 const TEXT_CODE = /(?:inspector|evidence|canvas|terms|captions)\.[a-z]+[.\w-]*/;

@@ -39,7 +39,7 @@ function playheadOf(main: Session): Playhead {
   return made;
 }
 
-/** The view of the page now, without what the reader points at. It is in slow motion, unless it has the page's pace. */
+/** The view of the page now, without what the reader points at. It is in slow motion, unless it has the page's speed. */
 export function openCaptureView(
   main: Session,
   look: Partial<SessionState>,

@@ -3,6 +3,8 @@ import { expect, test } from 'vitest';
 import type { SessionStep } from '../../protocol/action.ts';
 import type { Command } from '../../protocol/command.ts';
 import type { Update } from '../../protocol/update.ts';
+import type { StorySource } from '../narration/story-step.ts';
+import { storyOf } from '../narration/story.ts';
 import type { FrameSource } from '../playback/frames.ts';
 import { type JournalChange, memoryJournal } from '../storage/journal.ts';
 import type { EnginePort } from './engine-port.ts';
@@ -18,8 +20,12 @@ function sessionOn(port: EnginePort): Session {
   return new Session({ port, frames: stillFrames, journal: memoryJournal(), seed: 1, preset: 'standard' });
 }
 
+/** Stands in for a lesson. */
+const NARRATOR: StorySource = { storySteps: (trace) => storyOf(trace, 1) };
+
 async function startedSession(): Promise<Session> {
   const session = sessionOn(samplePort());
+  session.tellBy(NARRATOR);
   await session.start();
   await Promise.resolve();
   return session;
@@ -318,7 +324,7 @@ test('a reload stands where the last visit stood, with everything that was done'
   say({ ...sampleUpdates()[1], branch: 'main', frontierUs: 14_000_000 });
   expect(session.state).toMatchObject({ playheadUs: 14_000_000, playing: false, hasActed: true, bookmarks });
   expect(session.playhead.playedToUs).toBe(15_000_000);
-  expect(session.playhead).toMatchObject(place.pace);
+  expect(session.playhead.speeds.story).toBe(0.25);
 });
 
 test('another world is another session, and the one that was left goes on where it stood', async () => {
@@ -341,6 +347,7 @@ test('another world is another session, and the one that was left goes on where 
 test('a step to a beat that is not computed yet waits for that beat', async () => {
   const { port, posted, say } = silentPort();
   const session = sessionOn(port);
+  session.tellBy(NARRATOR);
   await session.start();
   const story = sampleUpdates()[1];
   const part = (fromUs: number, toUs: number) => ({

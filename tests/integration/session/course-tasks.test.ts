@@ -41,6 +41,7 @@ test.each(TASKS)('%s', async (id, mistake, reason, right) => {
   const lesson = (await openLesson(id)) as Lesson;
   const until = lesson.steps.find(hasBlanks)?.text ?? '';
   const { session, played } = await runLesson(lesson, 'step', { until });
+  session.set({ place: { kind: 'lesson', id, title: { en: id, 'zh-CN': id }, step: 1 } });
   const moments = () => played.reading.progress(session.wholeTrace).moments;
   const moment = moments().at(-1) as LessonMoment;
   const apply = async (values: Values) => {

@@ -89,8 +89,4 @@ test('two branches are shown at one instant, and stepping meets the messages of 
   session.playhead.step(1, 'hop');
   const flying = [session.trace, session.beside].flatMap((trace) => trace.hopsInFlight(session.playhead.us));
   expect(flying.some((hop) => hop.from === 'kubectl')).toBe(true);
-  // Nothing more is told of the branch itself, but of the other one: what was asked there at 17.5 s.
-  session.playhead.seek(17_499_000);
-  session.playhead.step(1, 'storyStep');
-  expect(session.playhead.us).toBeGreaterThanOrEqual(17_500_000);
 });

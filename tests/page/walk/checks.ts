@@ -131,9 +131,7 @@ async function arrive(user: User, spot: Spot): Promise<void> {
     const { state, trace, playhead } = page.session;
     // A line that is typed at the prompt starts its chapter, which shows the exit only at its end.
     const us = state.replay === null ? playhead.us : trace.frontierUs;
-    expect(trace.logsOf('t1', us).at(-1)?.stream ?? 'exit').toMatch(
-      typed.length > 0 ? 'exit' : '',
-    );
+    expect(trace.logsOf('t1', us).at(-1)?.stream ?? 'exit').toMatch(typed.length > 0 ? 'exit' : '');
   });
 }
 

@@ -10,9 +10,13 @@ import { Session } from '../../session/session.ts';
 import { realEngine } from '../../session/testing/real-engine.ts';
 import { runActionAt } from '../../session/run-action-at.ts';
 import { openSharedState } from '../../../app/share/open-state.ts';
+import { loadStoryReader } from '../../replay/story-reader.ts';
+import { provideStoryReader } from '../../session/player/load-chapter.ts';
 import { recordedRunOf } from './recorded-run.ts';
 import { draftOfRun } from './draft-of-run.ts';
 import { importLessonFile } from './open-lesson.ts';
+
+provideStoryReader(loadStoryReader);
 
 const kubectl = (line: string): Action => ({ kind: 'kubectl', session: 't1', line });
 const turn = () => new Promise((done) => setTimeout(done));

@@ -1,15 +1,15 @@
 /** Collects the actions and bookmarks of the current branch as input for a lesson draft. */
 import type { StepCaption } from '../../../lessons/format/lesson.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import { storyOf } from '../../narration/story.ts';
 import { userBookmarksOnBranch } from '../../storage/user-bookmark-list.ts';
-import { runStepsOf } from '../../session/run-steps.ts';
 import type { Session } from '../../session/session.ts';
 import type { RecordedRun } from './draft-of-run.ts';
 
 /** What was done on the branch that is shown, up to the latest instant that was seen. */
 export function recordedRunOf(session: Session, t: Translate): RecordedRun {
   const { state, playhead } = session;
-  const storySteps = runStepsOf(session);
+  const storySteps = storyOf(session.trace, 1);
   const branch = state.branches.find(({ id }) => id === state.branch);
   const untilUs = Math.floor(Math.max(playhead.us, playhead.playedToUs));
   const told = (fromUs: number, toUs: number, which: 'first' | 'last'): StepCaption | null => {

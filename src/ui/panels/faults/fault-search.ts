@@ -146,7 +146,11 @@ export function searchFaults(
   let total = 0;
   for (const target of faultTargets(scene, words)) {
     const name = target.name.toLowerCase();
-    const [first, ...others] = faultGroups(target.selection, { ...scene, isStory: false, listsReplicas: false });
+    const [first, ...others] = faultGroups(target.selection, {
+      ...scene,
+      isStory: false,
+      listsReplicas: false,
+    });
     // Of a link the directions belong to it, too; what else there is at a part or a machine has a target of its own.
     const groups = target.selection.kind === 'edge' ? [first, ...others] : [first];
     for (const option of groups.flatMap((group) => group?.options ?? [])) {

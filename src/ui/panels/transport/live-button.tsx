@@ -10,7 +10,8 @@ export function LiveButton() {
   const isLive = useSessionState((state) => state.isLive && !session.playhead.isInPast);
   const isInLesson = useSessionState(({ replay }) => replay?.returnUs !== undefined);
   const isChapter = useSessionState(({ replay }) => replay !== null);
-  const hint = isLive || isInLesson ? undefined : t(isChapter ? 'transport.live.hint' : 'transport.backToLive');
+  const hint =
+    isLive || isInLesson ? undefined : t(isChapter ? 'transport.live.hint' : 'transport.backToLive');
   return (
     <Button
       look="quiet"

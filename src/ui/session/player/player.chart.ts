@@ -71,7 +71,12 @@ export const playerChart = chart.createMachine({
     // Also the first page and a link's run: the place supplies the steps, and has no Live.
     lesson: {
       entry: 'runSteps',
-      on: { next: { actions: 'playStep' }, back: { actions: 'stepBack' }, leave: { actions: 'returnToNow' }, place: 'cluster' },
+      on: {
+        next: { actions: 'playStep' },
+        back: { actions: 'stepBack' },
+        leave: { actions: 'returnToNow' },
+        place: 'cluster',
+      },
     },
     live: {
       entry: 'runLive',

@@ -264,11 +264,16 @@ export class Player {
     const { playhead, state } = this.#session;
     const story = this.#story;
     if (story === undefined || state.player.status !== 'playing' || !playhead.isReplaying) return;
+    // The frame that passes the end may go far beyond it.
+    const shownUs = Math.min(playhead.us, story.resultUs);
+    if (state.replay?.returnUs === undefined) playhead.playedToUs = Math.max(playhead.playedToUs, shownUs);
+    this.#watchEndsOf(story);
+  }
+
+  #watchEndsOf(story: ChapterStory): void {
+    const { playhead, state } = this.#session;
     const { us } = playhead;
     const [first] = story.steps;
-    // The frame that passes the end may go far beyond it.
-    const shownUs = Math.min(us, story.resultUs);
-    if (state.replay?.returnUs === undefined) playhead.playedToUs = Math.max(playhead.playedToUs, shownUs);
     const isPastEnd = us >= story.resultUs + 1;
     const isBeforeStart = us < Math.min(story.action.atUs, Math.floor(first?.atUs ?? 0));
     if (!isPastEnd && !isBeforeStart) return;

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Comparison, Placement } from '../../../../protocol/addons/scheduler-plugins.ts';
 import { translatorFor } from '../../../kit/i18n.ts';
+import { storyOf } from '../../../narration/story.ts';
 import { PodStory } from '../../../story/pod-story.ts';
 import { TimedSession } from '../../../session/testing/timed-session.ts';
 import { webhookView } from '../webhook/view.ts';
@@ -154,7 +155,7 @@ test('an error is shown at its line, in the story, and in place of the compariso
   await run('kubectl run web --image=nginx');
   expect(editor()).toEqual(['1: for web', '2: Error: no', '3: – error –']);
   expect(captions()).toContain('Your score failed, so web stays Pending.');
-  expect(session.storySteps.map(({ what }) => t.say(what))).toContainEqual(
+  expect(storyOf(session.trace, 1).map(({ what }) => t.say(what))).toContainEqual(
     expect.stringContaining('Your plugin failed'),
   );
 });
