@@ -28,6 +28,19 @@ test('a click or Enter on a component opens its menu, which begins with Look ins
   }
 });
 
+test('Stop all takes every replica down in one chapter, and Heal all brings them back', async () => {
+  const page = await openPage('/?mode=playground', { preferences: { slowMotion: false } });
+  const faultCount = () => page.session.trace.faultsAt(page.session.playhead.us).length;
+  await cardOf(page, 'kube-apiserver').click();
+  await menuOf(page).getByRole('button', { name: 'Stop all 3' }).click();
+  await page.eventually(faultCount).toBe(3);
+  await expect(page.locator('button[data-next]')).toContainText('kube-apiserver ×3 stopped');
+  await cardOf(page, 'kube-apiserver').click();
+  await menuOf(page).getByRole('button', { name: 'Heal all' }).click();
+  await page.eventually(faultCount).toBe(0);
+  expect(actionCount(page)).toBe(2);
+});
+
 test('a component’s details begin with its purpose', async () => {
   const page = await openPage('/?mode=playground');
   await inspectOnScene(page, cardOf(page, 'kube-scheduler'));

@@ -124,7 +124,7 @@ test('a link is cut from its menu, which changes the trace’s hash', async () =
   const page = await openPaused();
   const laterUs = nowUs(page) + 2_000_000;
   await page.getByRole('button', { name: 'HTTP request from kubectl to load-balancer' }).press('Shift+F10');
-  await page.getByRole('menuitem', { name: 'Cut kubectl ↔ load-balancer' }).click();
+  await page.getByRole('menuitem', { name: /^Cut kubectl ↔ / }).click();
   await expect(buttonOf(page, /^1 fault/)).toBeVisible();
   await advanceBy(page, 2_000_000);
   const cut = await hashesAt(page, laterUs);

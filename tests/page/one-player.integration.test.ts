@@ -59,6 +59,28 @@ test('a typed command is the next chapter, whatever came before it', { timeout: 
   await teacher.pressUntilLive();
 });
 
+test('a chapter is not covered by its command’s output, and a repair is named', {
+  timeout: TIMEOUT_IN_MS,
+}, async () => {
+  const { page, teacher } = await openPlayground(true);
+  await teacher.togglePresent();
+  await teacher.type('kubectl create deployment api --image=nginx:1.27 --replicas=2');
+  await teacher.pressUntilLive();
+  await teacher.type('kubectl delete pod -l app=api');
+  await teacher.next();
+  await teacher.next();
+  await expect(page.locator('[data-prompt]')).toContainText('deleted');
+  await expect(page.locator('[data-prompt] pre')).toHaveCount(0);
+  await teacher.powerOff('node-2');
+  await page.finish(
+    page.session.act({
+      kind: 'heal',
+      fault: page.session.trace.faultsAt(page.session.playhead.us)[0]?.id ?? 0,
+    }),
+  );
+  await expect(page.locator('[data-prompt]')).toContainText('# node-2 powered on');
+});
+
 async function makeMove(teacher: Teacher, random: WordStream): Promise<unknown> {
   const node = random.pick(['node-1', 'node-2', 'node-3']);
   const moves: readonly (readonly [weight: number, move: () => Promise<unknown>])[] = [

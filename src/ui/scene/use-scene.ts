@@ -113,7 +113,10 @@ export function useScene({
     ({ isLive, speed, reducedMotion }) =>
       isLive && speed >= DETAIL_BELOW_SPEED && speed <= MOTION_SPEED_MAX && !reducedMotion,
   );
-  const plan = useMemo(() => new FlightPlan(trace, topology.cardOf), [trace, topology]);
+  const plan = useMemo(
+    () => new FlightPlan(trace, topology.cardOf, () => session.state.player.returnedAtUs),
+    [session, trace, topology],
+  );
   const flights = isMoving ? plan : undefined;
   const reader = useMemo(() => clusterReader(trace, topology, t), [trace, topology, t]);
   // A paused picture shows the true state, whatever is still in flight.

@@ -83,6 +83,8 @@ export interface PlayerState {
   /** Oldest first. */
   readonly played: readonly Chapter[];
   readonly waiting: readonly Chapter[];
+  /** Where the last chapter returned to Live, which does not animate its writes again. */
+  readonly returnedAtUs: number;
 }
 
 /** The chapter on screen. */
@@ -332,7 +334,7 @@ export const initialState: SessionState = {
   openedAtUs: 0,
   speed: 1,
   isLive: false,
-  player: { status: 'lesson', played: [], waiting: [] },
+  player: { status: 'lesson', played: [], waiting: [], returnedAtUs: 0 },
   replay: null,
   skipped: null,
   place: { kind: 'standalone' },

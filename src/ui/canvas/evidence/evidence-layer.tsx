@@ -132,7 +132,8 @@ const ShapeButton = memo(function ShapeButton({ shape, current }: ShapeButtonPro
       className={css.shape}
       data-selected={isSelected}
       onClick={open}
-      onPointerEnter={(event) => event.pointerType !== 'touch' && point()}
+      // A shape that appears under a resting pointer is not pointed at.
+      onPointerMove={(event) => event.pointerType !== 'touch' && anchor === undefined && point()}
       onPointerLeave={leave}
     >
       {(isSelected || anchor) && <Halo shape={shape} />}

@@ -15,8 +15,8 @@ export const ARROW_KEY_DIRECTIONS: Readonly<Record<string, Place>> = {
 /** How much farther something counts per px that it lies aside: low enough to follow a wire round its corner. */
 const ASIDE = 2.2;
 
-/** A message that lies on the middle of its wire is reached before the wire: else no key would lead to it. */
-const MESSAGE_LEAD_IN_PX = 12;
+/** A message that lies on or beside the middle of its wire is reached before the wire: else no key would lead to it. */
+const MESSAGE_LEAD_IN_PX = 32;
 
 /** The nearest of `others` in a direction, or -1: what lies aside counts as farther, what lies behind does not count. */
 export function nearestInDirection(from: Place, others: readonly Place[], way: Place): number {

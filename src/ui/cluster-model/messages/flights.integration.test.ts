@@ -9,7 +9,8 @@ const SAMPLE_IN_US = 100_000;
 function openCluster() {
   const harness = openStoryHarness();
   const { trace } = harness;
-  const newPlan = () => new FlightPlan(trace, topologyOf(harness.roster, []).cardOf);
+  const newPlan = (playedToUs = 0) =>
+    new FlightPlan(trace, topologyOf(harness.roster, []).cardOf, () => playedToUs);
   const plan = newPlan();
   /** Every flight of the next seconds. */
   const watch = (seconds: number, line?: string): readonly Flight[] => {
@@ -27,6 +28,15 @@ function openCluster() {
 
 const describe = ({ objectKind, cargo, from, to }: Flight): string =>
   `${objectKind} ${cargo.kind}: ${from} > ${to}`.replace(/machine\/node-\d/, 'node');
+
+test('what a chapter has played does not move again, unless the playhead goes back', () => {
+  const { newPlan, watch } = openCluster();
+  const [first] = watch(2, 'kubectl create deployment shop --image=nginx');
+  const playedToUs = (first?.atUs ?? 0) + SECOND_IN_US;
+  expect(newPlan().at(playedToUs)).not.toEqual([]);
+  expect(newPlan(playedToUs).at(playedToUs)).toEqual([]);
+  expect(newPlan(playedToUs).at(playedToUs - 1)).not.toEqual([]);
+});
 
 test('a Deployment travels to its node one step after another, and a deletion follows', () => {
   const { watch } = openCluster();

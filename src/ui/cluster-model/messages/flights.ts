@@ -1,7 +1,7 @@
 /**
  * What moves in Live. A write takes milliseconds, so each step of the user's own objects is shown slowed down, in the
  * order of its causes. Everything passes kube-apiserver, so one motion plays at a time, and siblings share theirs.
- * The plan depends only on the trace, so a frame depends only on the playhead.
+ * The plan depends only on the trace. What a chapter has just played is left out of it.
  */
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { printedPodStatus } from '../../../kube/pods/pod-status.ts';
@@ -155,14 +155,16 @@ export class FlightPlan {
   readonly #admitted = new Map<string, { readonly exchange: number; readonly patch?: string | undefined }>();
   readonly #trace: TraceWindow;
   readonly #cardOf: (part: string) => string | undefined;
+  readonly #playedToUs: () => number;
   #calls: ClientCalls;
   /** When the last motion ends. */
   #freeAtUs = 0;
   #cuts = -1;
   #read = 0;
 
-  constructor(trace: TraceWindow, cardOf: (part: string) => string | undefined) {
+  constructor(trace: TraceWindow, cardOf: (part: string) => string | undefined, playedToUs = () => 0) {
     this.#trace = trace;
+    this.#playedToUs = playedToUs;
     this.#cardOf = cardOf;
     this.#calls = this.#newCalls();
   }
@@ -171,18 +173,25 @@ export class FlightPlan {
   at(us: number): readonly Flight[] {
     this.#readUpTo(us);
     const upTo = (atUs: number) => countUpTo(this.#flights, atUs, (flight) => flight.atUs);
-    return this.#flights.slice(upTo(us - LIVE_MOTION_IN_US), upTo(us)).filter(({ endUs }) => us < endUs);
+    return this.#flights
+      .slice(upTo(us - LIVE_MOTION_IN_US), upTo(us))
+      .filter(({ atUs, endUs }) => us < endUs && !this.#isPlayed(atUs, us));
   }
 
   roundTripAt(us: number): RoundTrip | undefined {
     this.#readUpTo(us);
     const last = this.#roundTrips[countUpTo(this.#roundTrips, us, ({ startUs }) => startUs) - 1];
-    return last && us < last.endUs ? last : undefined;
+    return last && us < last.endUs && !this.#isPlayed(last.call.request.atUs, us) ? last : undefined;
   }
 
   streamsAt(us: number): readonly Stream[] {
     this.#readUpTo(us);
     return this.#calls.streamsAt(us);
+  }
+
+  /** A playhead that has gone back shows everything again. */
+  #isPlayed(atUs: number, us: number): boolean {
+    return atUs <= this.#playedToUs() && this.#playedToUs() <= us;
   }
 
   #newCalls(): ClientCalls {

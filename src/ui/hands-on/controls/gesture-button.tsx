@@ -1,5 +1,12 @@
 /** A button that previews its gesture while it is pointed at, held or focused, and runs it on a click. */
-import { type FocusEvent, type MouseEvent, useEffect, useState, type ButtonHTMLAttributes } from 'react';
+import {
+  type FocusEvent,
+  type MouseEvent,
+  type PointerEvent,
+  useEffect,
+  useState,
+  type ButtonHTMLAttributes,
+} from 'react';
 import { runGesture, withNamespace } from '../../session/gesture.ts';
 import { useSession } from '../../session/hooks.ts';
 import type { Gesture } from '../../session/state.ts';
@@ -28,7 +35,9 @@ export function usePreview(given: Gesture | undefined): void {
 }
 
 export const pointingHandlers = (onPoint: (isPointed: boolean) => void) => ({
-  onPointerEnter: () => onPoint(true),
+  onPointerEnter: ({ pointerType }: PointerEvent) => pointerType !== 'mouse' && onPoint(true),
+  /* A button that appears under a resting mouse is not pointed at. */
+  onPointerMove: () => onPoint(true),
   onPointerLeave: () => onPoint(false),
   onFocus: ({ target }: FocusEvent) => target.matches(':focus-visible') && onPoint(true),
   onBlur: () => onPoint(false),

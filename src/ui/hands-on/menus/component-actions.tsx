@@ -6,6 +6,7 @@ import { useText } from '../../kit/i18n.ts';
 import { useFaults, useRosterEntry, useSession } from '../../session/hooks.ts';
 import type { Gesture } from '../../session/state.ts';
 import { usePartNames } from '../../session/use-part-names.ts';
+import { AllReplicasItem } from './all-replicas.tsx';
 import { type ActionsProps, GestureItem, MoreFaultsItem, PlainItem } from './items.tsx';
 import css from './menus.module.css';
 
@@ -52,6 +53,7 @@ export function ComponentActions({ subject: part, onDone, children }: ActionsPro
           onRun={onDone}
         />
       )}
+      <AllReplicasItem part={part} onDone={onDone} />
       <MoreFaultsItem target={{ kind: 'part', id: part }} onDone={onDone} />
     </div>
   );

@@ -18,7 +18,9 @@ import {
   SkipBack,
   Terminal,
   X,
+  Zap,
 } from 'lucide-react';
+import { ANY_TARGET } from '../../session/any-target.ts';
 import { isComponent } from '../../session/inspection.ts';
 import { isPanelInFront } from '../../session/citation.ts';
 import { stepArchitecture } from '../../architecture/stepping.ts';
@@ -237,6 +239,13 @@ export const presenterTools: readonly PresenterCommand[] = [
     icon: Terminal,
     keys: ['t'],
     run: ({ session }) => openTerminal(session),
+  },
+  {
+    id: 'fault',
+    name: 'fault.break',
+    icon: Zap,
+    keys: [],
+    run: ({ session }) => session.openFaultMenu(ANY_TARGET, window.innerWidth / 3, 96),
   },
   presenterCommands.pen,
   presenterCommands.wipe,

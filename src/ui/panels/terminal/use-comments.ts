@@ -3,8 +3,9 @@ import { useMemo } from 'react';
 import type { Action, JournalEntry } from '../../../protocol/action.ts';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { offersGestures } from '../../session/gesture.ts';
-import { useSessionState } from '../../session/hooks.ts';
-import { actionLabel } from '../../widgets/action-label.ts';
+import { useSession, useSessionState } from '../../session/hooks.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { actionLabel, entryLabel } from '../../widgets/action-label.ts';
 import type { LocalEntry } from '../../widgets/terminal-input/transcript.ts';
 import './texts.ts';
 
@@ -37,17 +38,24 @@ export function commentOf(action: Action, t: Translate): string | null {
   }
 }
 
+/** Like `commentOf`, and names what a repair has healed. */
+export const entryCommentOf = (entry: JournalEntry, trace: TraceWindow, t: Translate): string | null =>
+  entry.action.kind === 'heal' && entry.action.fault !== 0
+    ? entryLabel(entry, trace, t)
+    : commentOf(entry.action, t);
+
 export function useComments(terminal: string): readonly LocalEntry[] {
   const t = useText();
+  const { wholeTrace } = useSession();
   const journal = useJournal();
   // In a lab, they would give away the setup.
   const isShown = useSessionState(offersGestures) && terminal === 't1';
   return useMemo(
     () =>
-      (isShown ? journal : []).flatMap(({ atUs, action }): LocalEntry[] => {
-        const text = commentOf(action, t);
-        return text === null ? [] : [{ kind: 'comment', atUs, text }];
+      (isShown ? journal : []).flatMap((entry): LocalEntry[] => {
+        const text = entryCommentOf(entry, wholeTrace, t);
+        return text === null ? [] : [{ kind: 'comment', atUs: entry.atUs, text }];
       }),
-    [journal, isShown, t],
+    [journal, isShown, wholeTrace, t],
   );
 }

@@ -20,7 +20,7 @@ const NEIGHBOURS_MAX = 1;
 const MARKS_MAX = 24;
 
 function nameOf(session: Session, chapter: Chapter, t: Translate): string {
-  const name = chapterNameOf(chapter, session.state, t);
+  const name = chapterNameOf(chapter, session, t);
   return chapter.afterUs === undefined ? name : t('transport.chapter.continued', { name });
 }
 

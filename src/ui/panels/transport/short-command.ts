@@ -3,9 +3,14 @@ const NAME_LENGTH_MAX = 26;
 const FLAG_WITH_VALUE =
   /\s(?:-[clLnov]|--(?:namespace|kubeconfig|(?:kube-)?context|user|token|as|as-group|as-uid|request-timeout|v|output|(?:field-)?selector|container|image|replicas|sort-by))[\s=]+(?:'[^']*'|"[^"]*"|\S)+/g;
 
+const LOOP_HEAD = /^(?:for|while|until)\s[^]*?[;\n]\s*do\s+/;
+
 /** `kubectl apply -f shop.yaml` becomes `apply shop.yaml`. */
 export function shortCommand(line: string): string {
-  const [command = ''] = line.trim().split(/\s*[\n;|&<>]/, 1);
+  const [command = ''] = line
+    .trim()
+    .replace(LOOP_HEAD, '')
+    .split(/\s*[\n;|&<>]|\s--\s/, 1);
   const bare = /^(?:kubectl|k|helm)\s/.test(command) ? command.replaceAll(FLAG_WITH_VALUE, '') : command;
   const words = bare.split(/\s+/).filter((word) => !/^(?:-|kubectl$)/.test(word));
   const name = words.slice(0, 3).join(' ');

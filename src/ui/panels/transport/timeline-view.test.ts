@@ -112,6 +112,8 @@ test.each([
   ['kubectl get -l "app in (a, b)" -A pods', 'get pods'],
   ['kubectl -n shop apply -f shop.yaml', 'apply shop.yaml'],
   ['kubectl logs -c app -f web', 'logs web'],
+  ['kubectl run crash --image=busybox -- sh -c false', 'run crash'],
+  ['for n in 1 2; do kubectl delete pod web-$n; done', 'delete pod web-$n'],
   ['helm -n shop upgrade web ./chart', 'helm upgrade web'],
   ['curl -v shop.test', 'curl shop.test'],
   ...GLOBAL_FLAGS.filter(({ value }) => value === 'required').map(({ name }): [string, string] => [

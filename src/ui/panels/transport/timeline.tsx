@@ -24,6 +24,7 @@ import { useScreenScale } from '../../kit/screen-scale.ts';
 
 /** Generous width of a letter in a label, in pixels; Chinese ones are wider. */
 const LETTER_WIDTH = 7;
+const LARGE_TEXT_SCALE = 1.2;
 const LAB_SPAN_MIN_IN_US = 30_000_000;
 /** About one for each pixel. A frame in which the head keeps its place needs no layout and no paint. */
 const HEAD_PLACES = 2_000;
@@ -173,7 +174,9 @@ const roundedWidth = (box: DOMRectReadOnly): number => Math.round(box.width);
 /** Names of the actions, lengths of what is skipped, and the marks; a name that does not fit is left out. */
 function TimelineLabels({ view, spans, current, width }: TimelineLabelsProps) {
   const t = useText();
-  const letter = (t.locale === 'zh-CN' ? 12 : LETTER_WIDTH) * useScreenScale().chrome;
+  const isLarge = useSessionState(({ textSize }) => textSize === 'large');
+  const scale = useScreenScale().chrome * (isLarge ? LARGE_TEXT_SCALE : 1);
+  const letter = (t.locale === 'zh-CN' ? 12 : LETTER_WIDTH) * scale;
   return (
     <>
       {labelsThatFit(spans, current, width, (span) => span.name.length * letter).map(({ span, left }) => (

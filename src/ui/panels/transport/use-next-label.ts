@@ -2,6 +2,7 @@
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import type { NextMove } from '../../session/player/next-move.ts';
+import type { Session } from '../../session/session.ts';
 import type { SessionState } from '../../session/state.ts';
 import { chapterNameOf } from './chapter-name.ts';
 import { waitText } from './wait-text.ts';
@@ -13,13 +14,13 @@ export interface NextLabel {
   readonly detail: string;
 }
 
-function detailOf(move: NextMove, state: SessionState, t: Translate): string {
-  if (move.kind === 'chapter') return chapterNameOf(move.chapter, state, t);
+function detailOf(move: NextMove, session: Session, t: Translate): string {
+  if (move.kind === 'chapter') return chapterNameOf(move.chapter, session, t);
   if (move.kind !== 'step') return t(`transport.next.${move.kind}`);
   const { number, count, skipsInUs } = move;
   if (skipsInUs > 0) return t('transport.next.skips', { wait: waitText(skipsInUs, t) });
   if (number > count) return t('transport.next.more');
-  const isOutcome = number === count && state.replay?.story.steps.at(-1)?.ending !== undefined;
+  const isOutcome = number === count && session.state.replay?.story.steps.at(-1)?.ending !== undefined;
   return isOutcome ? t('transport.next.outcome') : t('story.position', { step: number, of: count });
 }
 
@@ -42,7 +43,8 @@ export function useNextLabel(): NextLabel | undefined {
     if (status === 'lesson') return '';
     const move = session.player.nextMove();
     const { state } = session;
-    const detail = move.kind === 'live' && isInLesson ? t('transport.next.lesson') : detailOf(move, state, t);
+    const detail =
+      move.kind === 'live' && isInLesson ? t('transport.next.lesson') : detailOf(move, session, t);
     return JSON.stringify({ move: move.kind, name: nameOf(move, state, t), detail });
   });
   return key === '' ? undefined : (JSON.parse(key) as NextLabel);

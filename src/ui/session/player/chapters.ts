@@ -51,13 +51,22 @@ function withoutPreliminaryReads(trace: TraceWindow, actions: readonly NoteEvent
   });
 }
 
+const isRepair = ({ code, params }: NoteEvent): boolean => code === 'root.fault' && 'healed' in params;
+
+/** Heal all has a note for each fault, and the story of the first covers them all. */
+const withoutFurtherRepairs = (actions: readonly NoteEvent[]): readonly NoteEvent[] =>
+  actions.filter((action, i) => {
+    const before = actions[i - 1];
+    return !(before?.atUs === action.atUs && isRepair(before) && isRepair(action));
+  });
+
 const readerOf = memoizeByIdentity((trace: TraceWindow) =>
   memoizeByIdentity((marks: readonly Bookmark[]): readonly Prompt[] => {
     const notes = marks
       .filter(({ kind }) => kind === 'action' || kind === 'fault')
       .map(({ event }) => trace.eventById(event))
       .filter((event): event is NoteEvent => event?.kind === 'note' && beginsChapter(event));
-    return withoutPreliminaryReads(trace, notes)
+    return withoutPreliminaryReads(trace, withoutFurtherRepairs(notes))
       .map((action) => promptOf(trace, action))
       .filter((prompt) => prompt.kind !== 'log' || prompt.source !== UPLOAD);
   }),

@@ -8,7 +8,7 @@ import { decisionPodOf } from '../canvas.ts';
 import { closeOnCanvas } from '../change-canvas.ts';
 import { followPod } from '../open-decision.ts';
 import { TimedSession } from '../testing/timed-session.ts';
-import type { Prompt } from './chapters.ts';
+import { type Prompt, promptsIn } from './chapters.ts';
 
 const SECOND = 1_000_000;
 const CREATE = 'kubectl create deployment web --image=nginx:1.27 --replicas=2';
@@ -66,6 +66,17 @@ async function watch(page: TimedSession, prompt: Prompt) {
   expect(session.state).toMatchObject({ isLive: true, playing: true, speed: 1, branches: [{ id: 'main' }] });
   return { captions: planned.map(({ what }) => t.say(what)), ending: planned.at(-1)?.ending, phases };
 }
+
+test('Heal all is one chapter, however many faults it heals', async () => {
+  const page = await open();
+  for (const machine of ['node-1', 'node-2']) {
+    await page.session.act({ kind: 'fault', fault: { kind: 'power-off', machine } });
+    await page.wait(1, 500);
+  }
+  await page.session.act({ kind: 'heal-all' });
+  await page.wait(1, 500);
+  expect(promptsIn(page.session.trace)).toHaveLength(3);
+});
 
 describe('a chapter that plays by itself', () => {
   test('shows every step until the Pods run, returns to now, and can be repeated', async () => {

@@ -1,5 +1,6 @@
 /** The one player: it runs `player.chart.ts`, and moves the playhead through the chapters. */
 import { type Actor, createActor, fromPromise } from 'xstate';
+import { shallow } from 'zustand/shallow';
 import { storyStepAt } from '../../narration/story-step.ts';
 import { commandsIn, runningPrompt } from '../../trace/terminal-commands.ts';
 import { CLOSE_UPS, decisionPodOf, isOpenOnCanvas, savedCanvas, without, withView } from '../canvas.ts';
@@ -52,6 +53,7 @@ export class Player {
   #options: PlayOptions = {};
   /** A chapter that begins plays on by itself, instead of holding its first step. */
   #playsOn = false;
+  #returnedAtUs = 0;
   #way: (Pick<Replay, 'returnUs' | 'returnView'> & { readonly wasPlaying: boolean }) | undefined;
 
   constructor(session: PlayerHost) {
@@ -247,8 +249,8 @@ export class Player {
     const status = STATUSES.find(([, value]) => snapshot.matches(value as 'lesson'))?.[0] ?? 'live';
     const { played, waiting } = this.#queue;
     const { player } = this.#session.state;
-    if (player.status !== status || player.played !== played || player.waiting !== waiting)
-      this.#session.set({ player: { status, played, waiting } });
+    const next = { status, played, waiting, returnedAtUs: this.#returnedAtUs };
+    if (!shallow(player, next)) this.#session.set({ player: next });
   }
 
   #followState(state: SessionState, before?: SessionState): void {
@@ -478,6 +480,7 @@ export class Player {
   #forget(): void {
     this.#story = undefined;
     this.#queue.clear();
+    this.#returnedAtUs = 0;
     if (this.#session.state.skipped !== null) this.#session.set({ skipped: null });
   }
 
@@ -487,6 +490,7 @@ export class Player {
     this.#notePlayed();
     playhead.pause();
     playhead.seek(way?.returnUs ?? playhead.playedToUs);
+    this.#returnedAtUs = playhead.us;
     // Before playback resumes, because it has its own clock in Live.
     this.#closeChapter();
     playhead.setLive(permits(state, 'live'));

@@ -161,7 +161,7 @@ export function etcdCard(view: EtcdView, style: CardStyle, room: Size): Box {
   const isAlone =
     apps.length === 1 &&
     apps[0]?.namespace === 'default' &&
-    (isChanging || flatten(records).some(({ kind }) => kind === 'Pod'));
+    (isChanging || flatten(records).some(({ kind, state }) => kind === 'Pod' && state !== 'gone'));
   const forms = [
     ...(isAlone ? trees.map((tree) => [tree, row({})] as const) : []),
     ...trees.flatMap((tree) => lists.map((list) => [tree, list] as const)),

@@ -33,6 +33,12 @@ export function PromptLine() {
   const step = useStoryStep();
   const own = latest && step?.kind === 'lesson' && !hasTyped ? lessonActionOf(latest, step.position) : latest;
   const shown = preview === null && !isTyping && !isPending ? own : null;
+  const isPlayed = useSessionState(
+    ({ replay, player }) =>
+      replay !== null || player.played.some(({ prompt }) => prompt.id === latest?.prompt?.id),
+  );
+  // The output would cover the chapter that draws it.
+  const hasPopup = latest !== null && !isPlayed && (latest.output.length > 1 || latest.error !== undefined);
   const unfold = () => {
     if (session.state.replay !== null) session.player.leave();
     openTerminal(session);
@@ -46,10 +52,7 @@ export function PromptLine() {
         {preview !== null && <Preview gesture={preview} />}
         {shown !== null && <Result latest={shown} />}
         <PromptInput input={input} />
-        <Popup
-          input={input}
-          output={latest && (latest.output.length > 1 || latest.error) ? latest.output : []}
-        />
+        <Popup input={input} output={hasPopup ? latest.output : []} />
       </div>
       {shown !== null && <ActionButtons latest={shown} hasTyped={hasTyped} />}
       {isPresenting && <DetourButton canStart />}

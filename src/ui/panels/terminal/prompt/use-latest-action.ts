@@ -5,7 +5,7 @@ import { useAtPlayhead, useSession, useSessionState } from '../../../session/hoo
 import { promptsAt } from '../../../session/shared-replay.ts';
 import type { Prompt } from '../../../session/player/chapters.ts';
 import { commandsIn, TERMINALS, type TerminalCommand } from '../../../trace/terminal-commands.ts';
-import { commentOf, useJournal } from '../use-comments.ts';
+import { commentOf, entryCommentOf, useJournal } from '../use-comments.ts';
 import { sanitizeTerminalText } from '../../../../base/encoding/terminal-text.ts';
 
 export interface LatestAction {
@@ -42,7 +42,7 @@ export function useLatestAction(): LatestAction | null {
     const prompt = promptsAt(trace, atUs).find(({ kind }) => kind === 'note');
     return {
       action,
-      text: `# ${commentOf(action, t)}`,
+      text: `# ${entryCommentOf(entry, trace, t)}`,
       prompt,
       output: [],
       error: undefined,
