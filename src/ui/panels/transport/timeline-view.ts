@@ -1,8 +1,8 @@
-import type { JournalEntry } from '../../../protocol/action.ts';
+import type { Action, JournalEntry } from '../../../protocol/action.ts';
 import { isBackgroundAction } from '../../../protocol/external-program.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { shortCommand } from './short-command.ts';
-import { describeFault } from '../../narration/fault-labels.ts';
+import { actionLabel } from '../../widgets/action-label.ts';
 import type { PaceMap, PaceSegment } from '../../playback/pace.ts';
 import { type Bookmark, bookmarksOf } from '../../playback/bookmarks.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -121,6 +121,18 @@ export function timelineView(
   };
 }
 
+const LABELLED: ReadonlySet<Action['kind']> = new Set([
+  'fault',
+  'faults',
+  'heal-all',
+  'add-machine',
+  'remove-machine',
+]);
+
+/** A repair of fault 0 only holds a place in the journal. */
+const isLabelled = (action: Action): boolean =>
+  action.kind === 'heal' ? action.fault !== 0 : LABELLED.has(action.kind);
+
 /** The timeline is labelled with what the user did. Chapters are left to the player's progress bar. */
 export function actionSpans(
   journal: readonly JournalEntry[],
@@ -129,8 +141,8 @@ export function actionSpans(
 ): readonly ActionSpan[] {
   const shown = journal.flatMap(({ atUs, action }) => {
     if (atUs < view.fromUs || atUs > view.toUs) return [];
-    if (action.kind === 'fault') return { atUs, name: t.say(describeFault(action.fault, (part) => part)) };
-    return action.kind === 'kubectl' ? { atUs, name: shortCommand(action.line) } : [];
+    if (action.kind === 'kubectl') return { atUs, name: shortCommand(action.line) };
+    return isLabelled(action) ? { atUs, name: actionLabel(action, t, (part) => part) } : [];
   });
   // Of several actions at one instant, only the last has any length.
   const lasting = shown.filter(({ atUs }, i) => atUs !== shown[i + 1]?.atUs);
