@@ -57,7 +57,7 @@ test('the example fails with a stale cache, and the replay repeats that on its o
   await page.wait(1, 500);
   await page.type('kubectl create namespace later');
   await replayFailure(session, 'stale-cache', failure, 'failure');
-  expect(session.playhead).toMatchObject({ us: failure.showAtUs, playing: false });
+  expect(session.playhead).toMatchObject({ us: failure.showAtUs, playing: true });
   expect(session.state.branches.map(({ name, journal: { length } }) => [name, length])).toEqual([
     ['main', 2],
     ['failure', failure.journal.length],

@@ -5,6 +5,7 @@ import { realEngine } from '../../session/testing/real-engine.ts';
 import { whenReady } from '../../session/when-ready.ts';
 import { textsOf } from '../../diagram/testing/frame-problems.ts';
 import { translatorFor } from '../../kit/i18n.ts';
+import { storyOf } from '../../narration/story.ts';
 import { drawingFrameOf } from '../../pictures/cluster/layout/form-places.ts';
 import { actionStory } from '../../replay/action-story.ts';
 import { AREAS } from '../../scene/testing/story-problems.ts';
@@ -53,7 +54,7 @@ test('the page tells of one cluster under its own names, and of all under those 
     true,
     ['pods/default/web'],
   ]);
-  expect(session.storySteps.map(({ what }) => what.code)).toContain('captions.story.end-pod.what');
+  expect(storyOf(session.trace, 1).map(({ what }) => what.code)).toContain('captions.story.end-pod.what');
   const { trace } = session.clusters;
   expect(trace.objectsAt(trace.frontierUs, 'east:pods/').length).toBe(1);
   expect(session.state.roster.map(({ id }) => id)).toContain('kubelet/node-1');
@@ -84,7 +85,7 @@ test('the story of what is asked of Karmada knows that Pods run in its members',
   await after('kubectl create deployment web --image=nginx:1.27 --replicas=2', 24);
   await after('kubectl apply -f p.yaml', 10);
   await after('kubectl delete deployment web', 3);
-  const endings = session.storySteps.flatMap(({ ending, what }) =>
+  const endings = storyOf(session.trace, 1).flatMap(({ ending, what }) =>
     ending === undefined ? [] : [what.code.split('.')[2]],
   );
   expect(endings).toEqual(['wait-policy', 'end-policy', 'end-in-members', 'end-deleted']);
