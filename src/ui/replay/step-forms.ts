@@ -62,12 +62,18 @@ export function withForms(
 ): readonly ReplayStep[] {
   return steps.map((step, i) => {
     if (step.form ?? step.timeStrip) return redrawn(step, { form: step.form }, steps[i - 1]);
+    const leadsToLoop = steps[i + 1]?.what.code === 'stage.loop.what';
     // A stuck rollout has its own picture.
-    if (step.ending === undefined || step.subjects || step.what.code.startsWith('stage.rollout.'))
+    if (
+      (step.ending === undefined && !leadsToLoop) ||
+      step.subjects ||
+      step.what.code.startsWith('stage.rollout.')
+    )
       return step;
     const ending = { step, t, cluster: new Snapshot(trace, step.standUs, [], new Set()) };
     const direction = podPicture(ending);
-    if (direction === undefined) return step;
+    // The loop's own step has the time strip.
+    if (direction === undefined || (leadsToLoop && direction.form?.name !== 'memory')) return step;
     // The Pod form has neither a kubelet nor its report.
     const isInside = direction.form?.name === 'pod' && step.why.code === 'stage.ready.why';
     const why = isInside ? citedText('stage.ready.shared.why') : step.why;

@@ -9,6 +9,7 @@ import type { TraceWindow } from '../trace/trace-window.ts';
 import type { Episode } from './episode.ts';
 import { withAgentWork } from './motions/agent-work.ts';
 import { copyMotions } from './motions/copies.ts';
+import { crashLoopMotions } from './motions/crash-loop.ts';
 import { freedPodsOf, withWaitingPod } from './motions/freed-pod.ts';
 import { gateMotions } from './motions/gates.ts';
 import { isolationMotions } from './motions/isolation.ts';
@@ -21,13 +22,14 @@ import { comparison, countedOwnerOf, notification } from './motions/reconcile.ts
 import { rolloutMotions } from './motions/rollout.ts';
 import { startupMotions } from './motions/runtime.ts';
 import { schedulingMotions } from './motions/schedule.ts';
-import { placeOf, writeTrail } from './motions/sender.ts';
+import { keysOf, placeOf, writeTrail } from './motions/sender.ts';
 import { commandOf } from './motions/terminal.ts';
 import { waitBefore } from './motions/wait.ts';
 import { remainder, writeMotion } from './motions/write.ts';
 import { causalGroups, likenessOf, withJointSweeps, type Writes } from './writes/causal-groups.ts';
 import { passingWritesOf } from './writes/passing.ts';
 import { podLivesOf } from './writes/pod-lives.ts';
+import { releasesOf } from './writes/released.ts';
 import { Snapshot } from '../cluster-model/objects/snapshot.ts';
 import { isApiRequest, type Write } from '../cluster-model/objects/writes.ts';
 
@@ -135,7 +137,7 @@ const compares = (writes: readonly Write[]): boolean => writes.filter(({ isOwn }
 /** Returns a function that gives the motions that explain a group of writes. Each explanation is given once. */
 function explainer(
   episode: Episode,
-  hasFailingProbe: boolean,
+  failsLater: boolean,
   inputs: ReturnType<typeof firstInputsOf>,
 ): (group: Writes, reached: ReadonlySet<Write>) => readonly Motion[] {
   const { trace, writes } = episode;
@@ -163,11 +165,11 @@ function explainer(
       ? once('notification', [notification(first, trigger)])
       : [];
   };
-  // A failing probe is the point of its story, so the sandbox and the pull make room for it.
+  // A failing probe or a crash loop is the point of its story, so the sandbox and the pull make room for it.
   const atNodes = (group: Writes) => {
     if (inputs) return group.includes(inputs.report) ? [inputs.motion] : [];
     const report = group.find(({ object }) => object.metadata.uid === ownPod?.object.metadata.uid);
-    return report ? once('startup', firstStartup(trace, report).slice(hasFailingProbe ? -1 : 0)) : [];
+    return report ? once('startup', firstStartup(trace, report).slice(failsLater ? -1 : 0)) : [];
   };
   return (group, reached) => {
     const [first] = group;
@@ -208,6 +210,18 @@ const withPassing = (motion: Motion, passing: ReadonlyMap<Write, Write>): Motion
   ],
 });
 
+/** A released Pod no longer hangs from its owner, but its record must stay in sight. */
+const withReleasedPods = (motion: Motion, releases: readonly Write[]): Motion =>
+  releases.length === 0
+    ? motion
+    : {
+        ...motion,
+        show(cluster, t) {
+          const shot = motion.show(cluster, t);
+          return { ...shot, sources: [...(shot.sources ?? []), ...keysOf(releases)] };
+        },
+      };
+
 /** When the line's commands that wrote nothing tried to. Each has a step of its own between its neighbours. */
 function fruitlessAttemptsOf({ trace, action, writes }: Episode): readonly number[] {
   const own = writes.filter(({ isOwn }) => isOwn);
@@ -221,8 +235,10 @@ function fruitlessAttemptsOf({ trace, action, writes }: Episode): readonly numbe
 
 export function selectMotions(episode: Episode): readonly Motion[] {
   const { trace, writes, untilUs } = episode;
-  const rollout = rolloutMotions(writes);
-  const rolledOut = new Set(rollout.flatMap((motion) => motion.writes));
+  const loop = crashLoopMotions(episode);
+  const repeated = new Set(loop.flatMap((motion) => motion.writes));
+  const rollout = rolloutMotions(writes.filter((write) => !repeated.has(write)));
+  const rolledOut = new Set([...repeated, ...rollout.flatMap((motion) => motion.writes)]);
   const passing = passingWritesOf(writes.filter((write) => !rolledOut.has(write)));
   const groups = withJointSweeps(
     causalGroups(
@@ -236,8 +252,9 @@ export function selectMotions(episode: Episode): readonly Motion[] {
   );
   const folded = groups.filter((group) => !shown.includes(group));
   const probing = probeFailureMotions(episode);
+  const failsLater = probing.length + loop.length > 0;
   const inputs = firstInputsOf(trace, shown.flat());
-  const explain = explainer(episode, probing.length > 0, inputs);
+  const explain = explainer(episode, failsLater, inputs);
   const reached = new Set<Write>();
   const parts = shown.map((group) => {
     const motions = [...explain(group, reached), writeMotion(group, compares(writes))];
@@ -250,14 +267,15 @@ export function selectMotions(episode: Episode): readonly Motion[] {
   const others = [...rollout, ...(next ? [remainder([next, ...rest], isRepetition)] : [])];
   const rules = serviceMotions(trace, writes, untilUs);
   // The rules usually close a story, but not one that goes on to a failure.
-  const [earlyRules, lastRules] = probing.length > 0 ? [rules, []] : [[], rules];
-  const ordered = [...parts, ...others.map((motion) => [motion]), earlyRules, probing]
+  const [earlyRules, lastRules] = failsLater ? [rules, []] : [[], rules];
+  const ordered = [...parts, ...others.map((motion) => [motion]), earlyRules, probing, loop]
     .filter(({ length }) => length > 0)
     .toSorted((a, b) => startOf(a.at(-1) as Motion) - startOf(b.at(-1) as Motion));
   const [ownPod, freed] = [ownPodOf(writes), freedPodsOf(writes)[0]];
   const main = ordered
     .flat()
     .map((motion) => withPassing(motion, passing))
+    .map((motion) => withReleasedPods(motion, releasesOf(writes)))
     .map((motion) => (freed ? withWaitingPod(motion, freed) : motion));
   return [
     ...(ownPod && !inputs ? main.map(closely(ownPod)) : main).map(withAgentWork),

@@ -14,7 +14,9 @@ import { ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import { isStranded } from '../../cluster-model/objects/machines.ts';
 import { containersAt, probedContainersOf } from '../../story/motions/probe.ts';
+import { isLoopStarting } from '../../story/writes/crash-loop.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
+import { containersOf } from '../../trace/pod-containers.ts';
 import { isAhead, isMoving, lastWriteUs, type Moment, type Touched } from './moment.ts';
 
 /** A Pod without an owner that has a liveness probe is usually a demonstration, and turns unhealthy within this time. */
@@ -76,6 +78,14 @@ function awaitsImage({ writes }: Touched<Pod>): boolean {
   );
 }
 
+const waitsWith = (pod: Pod, reason: string): boolean =>
+  containersOf(pod).some(({ status }) => status?.state?.waiting?.reason === reason);
+
+/** ImagePullBackOff is the status that users know, and it follows the first ErrImagePull. */
+const awaitsPullBackOff = ({ object: pod, writes }: Touched<Pod>): boolean =>
+  waitsWith(pod, 'ErrImagePull') &&
+  !writes.some(({ object }) => waitsWith(object as Pod, 'ImagePullBackOff'));
+
 export function isPodDue(touched: Touched<Pod>, moment: Moment): boolean {
   const { object: pod, writes } = touched;
   const { deletionTimestamp } = pod.metadata;
@@ -86,6 +96,7 @@ export function isPodDue(touched: Touched<Pod>, moment: Moment): boolean {
       (!isPodTerminal(pod) && isAhead(moment, virtualTimeOf(deletionTimestamp, EPOCH_SECONDS)))
     );
   if (ephemeralOf(pod)?.phase === 'starting' && isMoving(moment)) return true;
+  if (isLoopStarting(pod) || (awaitsPullBackOff(touched) && isMoving(moment))) return true;
   if (isPodTerminal(pod) || hasPodFailed(touched)) return false;
   // A container that has crashed once may do so again.
   const isUnsteady =

@@ -7,6 +7,7 @@ import type { ProbeFailure } from '../../../protocol/view-state.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { isStandInAt } from '../../cluster-model/pods/stand-ins.ts';
 import { containersAt } from '../../story/motions/probe.ts';
+import { type CrashLoop, crashLoopOf } from '../../story/writes/crash-loop.ts';
 import { containersOf, newRestartsOf, type Result } from './result.ts';
 
 export interface Cause {
@@ -15,6 +16,8 @@ export interface Cause {
   readonly finding: string;
   /** What the kubelet says about this cause. */
   readonly message?: string | undefined;
+  readonly hasProbeFailed?: boolean;
+  readonly loop?: CrashLoop;
   /** The container that runs a stand-in for its program. */
   readonly standIn?: Readonly<{ container: string; image: string }>;
   /** The image that the registry does not deliver. */
@@ -68,6 +71,7 @@ const containerOf = ({ spec }: Pod, { name }: Status) =>
 const failedProbeOf = ({ probe, message }: ProbeFailure, { t }: Result): Omit<Cause, 'name'> => ({
   finding: t('replay.outcome.probeFails', { probe: `${probe}Probe` }),
   message,
+  hasProbeFailed: true,
 });
 
 function restartCauseOf(
@@ -134,5 +138,7 @@ export function causeOf(entry: KeyedObject, result: Result): Cause | undefined {
   const pod = entry.object as Pod;
   if (pod.metadata.deletionTimestamp || isPodTerminal(pod)) return undefined;
   const events = eventsOf(pod, result.cluster);
-  return startCauseOf(pod, events, result) ?? runCauseOf(entry, result);
+  const cause = startCauseOf(pod, events, result) ?? runCauseOf(entry, result);
+  const loop = cause?.name === 'restart' && crashLoopOf(result.cluster.trace, pod, result.cluster.us);
+  return loop ? { ...cause, loop } : cause;
 }

@@ -29,6 +29,7 @@ import {
   latestOf,
   orphansOf,
   pluralOf,
+  releasedPodsOf,
   remainingClaimsOf,
   type Result,
   subjectsOf,
@@ -36,6 +37,7 @@ import {
   variablesOf,
   WORKLOAD,
 } from './result.ts';
+import { passingDeploymentOf } from './unadopted.ts';
 
 type Name =
   | 'ready'
@@ -47,6 +49,11 @@ type Name =
   | 'alias'
   | 'bound'
   | 'deleted'
+  | 'unowned'
+  | 'released'
+  | 'unadopted'
+  | 'recreated'
+  | 'moved'
   | 'unregistered'
   | 'unexposed'
   | 'evicted'
@@ -142,6 +149,39 @@ function dependentsOf(asked: readonly Write[], { writes, cluster }: Result): rea
 const ownerUidOf = ({ object }: Write): string | undefined => object.metadata.ownerReferences?.[0]?.uid;
 const isEviction = ({ request }: Write): boolean => subresourceOfLabel(request.label) === 'eviction';
 
+/** The Pods that controllers have created for the owners of these. */
+function successorsOf(pods: readonly Write[], { writes, cluster }: Result): readonly Write[] {
+  const owners = new Set(pods.map(ownerUidOf));
+  return writes.filter(
+    (one) => isPod(one) && !one.isOwn && !one.before && owners.has(ownerUidOf(one)) && latestOf(one, cluster),
+  );
+}
+
+const countOfRecords = (records: readonly KeyedObject[], result: Result) =>
+  countOf(records.map((one) => finalEvidenceOf(one, result)));
+
+/** Says how many are replaced, and how many are lost because they had no owner. */
+function evictionFacts(evicted: readonly Write[], result: Result): readonly Fact[] {
+  const successors = countOfRecords(successorsOf(evicted, result), result);
+  const lost = countOfRecords(
+    evicted.filter((one) => !ownerUidOf(one)),
+    result,
+  );
+  return successors.value + lost.value > 0
+    ? fact('moved', evicted, result, {}, { successors, lost })
+    : fact('evicted', evicted, result);
+}
+
+function unadoptedFacts(health: readonly Fact[], result: Result): readonly Fact[] {
+  const [pod, other] = health.flatMap(({ about }) => about);
+  const isAlone = pod !== undefined && other === undefined && health[0]?.name === 'running';
+  const deployment = isAlone ? passingDeploymentOf(pod.object, result.cluster) : undefined;
+  if (!pod || !deployment) return [];
+  const { key, object } = deployment;
+  const cited = citedValuesOf({ deployment: object.metadata.name ?? '' }, stored(key, object));
+  return fact('unadopted', [pod], result, {}, cited);
+}
+
 function deletionFacts(result: Result): readonly Fact[] {
   const { writes, cluster } = result;
   const requests = distinct(writes.filter((write) => write.isOwn && isDeletion(write)));
@@ -151,13 +191,12 @@ function deletionFacts(result: Result): readonly Fact[] {
     (write) => (created.has(uidOf(write)) ? 'temporary' : isEviction(write) ? 'evicted' : 'deleted'),
   );
   const asked = gone.get('deleted') ?? [];
-  const owners = new Set(asked.map(ownerUidOf));
-  const successors = writes.filter(
-    (one) => isPod(one) && !one.isOwn && !one.before && owners.has(ownerUidOf(one)) && latestOf(one, cluster),
-  );
+  const successors = successorsOf(asked, result);
   const pods = keptPodsOf(result).length;
   const isOne = (kind: string) => asked.length === 1 && asked[0]?.object.kind === kind;
+  const isUnowned = (one: Write) => isPod(one) && !ownerUidOf(one) && !cluster.index.get(one.key);
   const names = [
+    ['unowned', asked.every(isUnowned) && dependentsOf(asked, result).length === 0],
     ['replaced', asked.every(isPod) && successors.length === asked.length],
     ['unregistered', isOne('Node')],
     ['unexposed', isOne('Service') && pods > 0 && !writes.some(isPod)],
@@ -169,13 +208,22 @@ function deletionFacts(result: Result): readonly Fact[] {
   const expired = distinct(writes).filter(
     (one) => created.has(uidOf(one)) && !latestOf(one, cluster) && !requests.some((own) => isSame(own, one)),
   );
-  const others = countOf(dependentsOf(named, result).map((one) => finalEvidenceOf(one, result)));
+  const isRecreated = (old: Write) =>
+    ownerUidOf(old) !== undefined &&
+    writes.some(({ key, isOwn, before }) => key === old.key && !isOwn && !before);
+  const dependents = dependentsOf(named, result);
+  const others = countOfRecords(dependents, result);
+  const gonePods = countOfRecords(dependents.filter(isPod), result);
   // A namespace's contents are not its dependents, and they include Events, which are not counted.
   const isNamespace = named.some(({ object }) => object.kind === 'Namespace');
   return [
-    ...fact('evicted', gone.get('evicted') ?? [], result),
-    ...fact(name, named, result, { pods }, { others, isNamespace }),
-    ...fact('superseded', superseded, result),
+    ...evictionFacts(gone.get('evicted') ?? [], result),
+    ...fact(name, named, result, { pods }, { others, gonePods, isNamespace }),
+    ...fact(
+      named.length === 0 && superseded.every(isRecreated) ? 'recreated' : 'superseded',
+      superseded,
+      result,
+    ),
     ...fact('temporary', gone.get('temporary') ?? [], result),
     ...fact('expired', expired, result),
   ];
@@ -248,7 +296,10 @@ export function factsOf(result: Result): readonly Fact[] {
     });
   const [health, deletions] = [healthFacts(subjects, result), deletionFacts(result)];
   const isCleanUp = own.some((write) => !isDeletion(write) && write.object.kind !== 'Node');
+  const released = releasedPodsOf(result);
   const facts = [
+    ...fact('released', released, result),
+    ...unadoptedFacts(health, result),
     ...(isCleanUp ? [...health, ...deletions] : [...deletions, ...health]),
     ...cordonFacts(own, result),
     ...signingFacts(result),
@@ -275,7 +326,11 @@ export function factsOf(result: Result): readonly Fact[] {
       result,
     ),
     ...fact('freed', freed, result),
-    ...fact('orphaned', orphansOf(result), result),
+    ...fact(
+      'orphaned',
+      orphansOf(result).filter((one) => !covered.has(uidOf(one)) || released.length === 0),
+      result,
+    ),
     ...fact('remaining', remainingClaimsOf(result), result),
   ];
 }

@@ -25,7 +25,7 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
-import { nodeBox, type NodeForm } from '../../shapes/nodes/node.ts';
+import { nodeBox, type NodeForm, smallPods } from '../../shapes/nodes/node.ts';
 import type { PodView } from '../../shapes/poses/pose.ts';
 import { ANCHORS, type Sketch } from '../../shapes/sketch.ts';
 import { nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
@@ -35,6 +35,7 @@ import { foldedNodeView } from '../../story/poses/nodes.ts';
 import { wrapCode } from '../parts/output.ts';
 import { linesBox } from '../parts/lines-box.ts';
 import { titleOf } from '../parts/title.ts';
+import { backOffBox } from './back-off-box.ts';
 import { isCordoned } from './facts.ts';
 import { registryAnswerOf, workEventsOf } from './messages.ts';
 import { type Hop, namedWork, type Rules, type Stage, workOf } from './path.ts';
@@ -52,7 +53,7 @@ import {
   stopMark,
   workLabel,
 } from './pieces.ts';
-import { isSame, nodeOf, pluralOf, uidOf, unregisteredOf } from './result.ts';
+import { isSame, nodeOf, pluralOf, releasedPodsOf, uidOf, unregisteredOf } from './result.ts';
 import { lettersIn, moreCount } from './siblings.ts';
 
 const NODES_MAX = 3;
@@ -200,12 +201,12 @@ function faultMark(name: string, { cluster, t }: Outcome, width: number): Child 
 /** Beside the Pods of other apps, a generated name needs its app's. */
 function podsOn(name: string, stage: Stage | undefined, outcome: Outcome): readonly NodePod[] {
   const all = podsOf(stage, outcome);
+  const appNameOf = ({ object }: NodePod) =>
+    object.metadata.ownerReferences?.length ? appOf(object).name : outcome.t('replay.outcome.noOwner');
   const isMixed = new Set(all.map(({ object }) => appOf(object).id)).size > 1;
   return all
     .filter((pod) => nodeOf(pod) === name)
-    .map((pod) =>
-      isMixed && pod.object.metadata.generateName ? { ...pod, app: appOf(pod.object).name } : pod,
-    );
+    .map((pod) => (isMixed && pod.object.metadata.generateName ? { ...pod, app: appNameOf(pod) } : pod));
 }
 
 const agentBox = (name: string, agent: string, size: number, mark?: Child): Box =>
@@ -252,6 +253,14 @@ function isWatching(name: string, stage: Stage): boolean {
   return workOn(undefined, stage)?.writes.some((one) => nodeOf(one) === name) === true;
 }
 
+/** The node's other Pods, as the dots that a closed node has. */
+function bystandersBox(name: string, drawn: readonly NodePod[], width: number, outcome: Outcome): Child {
+  const view = foldedNodeView(outcome.cluster, name, () => false, outcome.t);
+  const others = view.pods.filter(({ key }) => drawn.every((pod) => pod.key !== key));
+  const box = row({ padding: [0, 5] }, smallPods(others, 'dot', width - 10, { scale: SMALL, cue: 0 }));
+  return others.length > 0 && box.width <= width && box;
+}
+
 /** A Pod's failure is not its node's, so only the Pod and the kubelet's call are marked. */
 function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scale: Scale): Box {
   const [{ rules, names, hops }, { trouble, cause }] = [stage, outcome.verdict];
@@ -260,15 +269,16 @@ function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scal
   const isStop = stage.isStop === true && pods.some((one) => isSame(one, trouble));
   const { finding, registry } = (isStop && cause) || {};
   const [title, width] = [nodeTitle(name, scale.label + 1, { lettersMax: 12 }), room.width - 2 * PADDING];
+  const mark = faultMark(name, outcome, width - title.width) || cordonMark(name, outcome, 20);
+  const free = width - title.width - (mark ? mark.width : 0);
   const head = column(
     {},
     row(
       { padding: [2, 0] },
       title,
+      !rules && bystandersBox(name, pods, free, outcome),
       SPACER,
-      rules
-        ? podsBox(pods, { width: width - title.width - 8, height: 24 }, 14)
-        : faultMark(name, outcome, width - title.width) || cordonMark(name, outcome, 20),
+      rules ? podsBox(pods, { width: width - title.width - 8, height: 24 }, 14) : mark,
     ),
     agentBox(name, names[0] ?? '', scale.label, isStop && !work && stopMark(stage, outcome, 18)),
   );
@@ -321,7 +331,10 @@ function closedNode(
   const uids = new Set(podsOf(stage, outcome).map(uidOf));
   const view = foldedNodeView(cluster, name, (pod) => uids.has(uidOf(pod)), t);
   const pods = view.pods.map((pod): PodView => (pod.role === 'related' ? { ...pod, role: 'subject' } : pod));
-  const isNamed = pods.some(({ role }) => role === 'subject') && !verdict.cause && !hasNamelessPods;
+  // The Pods that keep running are the answer.
+  const isAnswer = verdict.isRolloutStuck === true || releasedPodsOf(outcome).length > 0;
+  const isNamed =
+    pods.some(({ role }) => role === 'subject') && (isAnswer || (!verdict.cause && !hasNamelessPods));
   // The other apps stay dots, because their names would be more words to read.
   const beside: readonly NodeForm[] = isNamed ? ['card', 'line'] : ['line', 'card'];
   const style = { scale: SMALL, width, cellSize: 0, cue: 0 };
@@ -412,7 +425,7 @@ export function nodeNamesOf(
 }
 
 function nodesColumn(at: Size, stage: Stage | undefined, max: number, outcome: Outcome, scale: Scale) {
-  const { trouble } = outcome.verdict;
+  const { trouble, cause } = outcome.verdict;
   const open = stage ? openNodesOf(stage, outcome).slice(0, max) : [];
   const involved = new Set(
     [
@@ -427,7 +440,8 @@ function nodesColumn(at: Size, stage: Stage | undefined, max: number, outcome: O
   const closed = names.map(
     (name) => !open.includes(name) && closedNode(name, stage, at.width, outcome, scale),
   );
-  const registry = stage?.isStop && registryBox(outcome, at.width, scale);
+  const loop = cause?.loop && backOffBox(cause.loop, at.width, scale, outcome.t);
+  const detail = stage?.isStop && (loop ?? registryBox(outcome, at.width, scale));
   const hidden = [...involved]
     .slice(max)
     .map((name) => ({ evidence: outcome.cluster.evidenceOf(`nodes/${name}`) }));
@@ -435,14 +449,14 @@ function nodesColumn(at: Size, stage: Stage | undefined, max: number, outcome: O
     more > 0 &&
     centred({ evidence: counted(hidden) }, word(outcome.t('replay.moreNodes', { n: more }), 13, 'var(--t2)'));
   const balancer = balancerBox(outcome, at.width, scale);
-  const used = [...closed, registry, balancer, rest].reduce(
+  const used = [...closed, detail, balancer, rest].reduce(
     (sum, box) => sum + (box ? box.height + NODE_GAP : 0),
     0,
   );
   const room = { width: at.width, height: (at.height - used + NODE_GAP) / open.length - NODE_GAP };
   const boxes = names.flatMap((name, i) => [
     closed[i] || openNode(name, stage as Stage, room, outcome, scale),
-    registry && trouble && nodeOf(trouble) === name && registry,
+    detail && trouble && nodeOf(trouble) === name && detail,
   ]);
   return {
     open: names.filter((name) => open.includes(name)),

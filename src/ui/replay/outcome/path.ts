@@ -18,7 +18,7 @@ import { syncsAfter } from '../../story/motions/proxy.ts';
 import { accountOf, deliveriesOf, placeOf, senderOf, verbOf } from '../../story/motions/sender.ts';
 import { aliasOf, specOf, statusField } from '../../story/poses/fields.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
-import { isDown } from '../parts/places.ts';
+import { isDown, isStopped } from '../parts/places.ts';
 import { type Chain, chainOf, type Turn } from './chain.ts';
 import {
   attemptsOf,
@@ -104,6 +104,8 @@ export interface Stage {
   readonly isDns?: boolean;
   /** The path stops here. */
   readonly isStop?: boolean;
+  /** It stops here because the component is down. */
+  readonly isDown?: boolean;
 }
 
 export interface Path extends Pick<Chain, 'slots' | 'hasSide'> {
@@ -490,14 +492,17 @@ function withStop(stages: readonly Stage[], trouble: Trouble, result: Result): r
   const end = stages.findIndex((stage) => stage.place === 'nodes');
   // The chain has reached the nodes, so the controller has either done its part, or belongs to another chain.
   if (kind && end >= 0) return stages;
-  const isOff = isDown(cluster, kind ? 'kube-controller-manager' : name);
-  const note = t(isOff ? 'replay.down' : 'replay.outcome.does.nothing');
+  const component = kind ? 'kube-controller-manager' : name;
+  const isOff = isDown(cluster, component);
+  const downNote = isStopped(cluster, component) ? 'replay.outcome.stopped' : 'replay.down';
+  const note = t(isOff ? downNote : 'replay.outcome.does.nothing');
   return stages.toSpliced(end < 0 ? stages.length : end, 0, {
     place,
     names: [name],
     note,
     hops: [],
     isStop: true,
+    isDown: isOff,
     ...own,
   });
 }

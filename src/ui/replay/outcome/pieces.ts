@@ -39,7 +39,7 @@ import { podStateOf } from '../../story/poses/nodes.ts';
 import { linesBox } from '../parts/lines-box.ts';
 import { evidenceOfMessages, nodeOfMessage } from './messages.ts';
 import type { Hop, Path, Stage } from './path.ts';
-import { distinct, finalEvidenceOf, isSame, latestOf, type Result, uidOf } from './result.ts';
+import { distinct, finalEvidenceOf, isSame, latestOf, releasedPodsOf, type Result, uidOf } from './result.ts';
 import type { Slot } from './entry.ts';
 import { moreCount } from './siblings.ts';
 import { podStatusOf } from './slots.ts';
@@ -168,7 +168,12 @@ function verdictMark(kind: VerdictKind, size: number): Box {
   return icon(kind === 'waiting' ? 'warning' : 'more', size, COLOURS[kind]);
 }
 
-export function stagePaint({ isStop }: Stage, { verdict: { kind } }: Outcome): Surface {
+/** A component that is down is red, as in the story of its fault, although the command only waits. */
+const stopKindOf = ({ isDown }: Stage, { verdict }: Outcome): VerdictKind =>
+  isDown ? 'failed' : verdict.kind;
+
+export function stagePaint(stage: Stage, outcome: Outcome): Surface {
+  const [{ isStop }, kind] = [stage, stopKindOf(stage, outcome)];
   return {
     ...panelPaint({}),
     radius: 10,
@@ -183,7 +188,7 @@ export function podsOf(stage: Stage | undefined, outcome: Outcome): readonly Nod
     Number(pod.state === 'off') -
     Number(pod.state === 'failing') -
     Number(isSame(pod, outcome.verdict.trouble));
-  const all = distinct([...(stage?.pods ?? []), ...outcome.path.kept]);
+  const all = distinct([...(stage?.pods ?? []), ...outcome.path.kept, ...releasedPodsOf(outcome)]);
   const idOf = (pod: KeyedObject) =>
     all.some((one) => one.key === pod.key && !isSame(one, pod)) ? `${pod.key}:${uidOf(pod)}` : pod.key;
   return all
@@ -239,11 +244,11 @@ export function blocksBox(pods: readonly NodePod[], size: number, width: number)
   );
 }
 
-export const noteColourOf = ({ isStop, hops }: Stage, { verdict }: Outcome): string =>
-  inkOf(isStop ? COLOURS[verdict.kind] : (hops.at(-1)?.colour ?? TONES.plain));
+export const noteColourOf = (stage: Stage, outcome: Outcome): string =>
+  inkOf(stage.isStop ? COLOURS[stopKindOf(stage, outcome)] : (stage.hops.at(-1)?.colour ?? TONES.plain));
 
-export const stopMark = ({ isStop }: Stage, { verdict }: Outcome, size: number): Child =>
-  isStop === true && { ...verdictMark(verdict.kind, size), cue: VERDICT_CUE };
+export const stopMark = (stage: Stage, outcome: Outcome, size: number): Child =>
+  stage.isStop === true && { ...verdictMark(stopKindOf(stage, outcome), size), cue: VERDICT_CUE };
 
 const othersOf = ({ path: { others }, t }: Conclusion): string =>
   others ? t('replay.outcome.othersNamed', { names: others.names.join(t('replay.outcome.list')) }) : '';

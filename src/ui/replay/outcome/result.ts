@@ -15,6 +15,7 @@ import { compareNames } from '../../narration/decision/checks.ts';
 import { endpointsOf, specOf } from '../../story/poses/fields.ts';
 import { wholeNameOf } from '../../story/poses/names.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
+import { releasesOf } from '../../story/writes/released.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Command } from '../command/command.ts';
 import { titleOf } from '../parts/title.ts';
@@ -135,6 +136,14 @@ export const orphansOf = ({ writes, cluster }: Result): readonly KeyedObject[] =
   distinct(writes.filter((one) => one.before?.metadata.ownerReferences)).filter(
     (one) => latestOf(one, cluster) && !latestOf(one, cluster)?.metadata.ownerReferences?.length,
   );
+
+/** The Pods that their controller has released, and that still run without an owner. */
+export const releasedPodsOf = (result: Result): readonly KeyedObject[] =>
+  orphansOf(result).flatMap((orphan) => {
+    const object = latestOf(orphan, result.cluster) as Pod;
+    const isReleased = releasesOf(result.writes).some((one) => isSame(one, orphan));
+    return isReleased && object.status?.phase === 'Running' ? { key: orphan.key, object } : [];
+  });
 
 /** The claims of deleted Pods that still exist, and that no other Pod uses. */
 export function remainingClaimsOf({ cluster: { index }, cluster, writes }: Result): readonly KeyedObject[] {

@@ -150,11 +150,14 @@ function entryOf(writes: Writes, isSide: boolean, result: Result): Entry {
     key,
     object,
     evidence,
-    colour: cluster.colourOf(object),
+    // A Pod that is released has left its app.
+    colour: cluster.colourOf(latest ?? object),
   };
   const wasTerminating = isPod(entry) && writes.some(({ effect }) => effect === 'mark');
+  const isUnowned = isPod(entry) && !object.metadata.ownerReferences?.length;
+  const reasons = isUnowned ? [plain('', t('replay.outcome.noOwner'))] : [];
   if (latest === undefined)
-    return { ...entry, state: 'gone', fields: [plain('', t('stage.gone'))], wasTerminating };
+    return { ...entry, state: 'gone', fields: [plain('', t('stage.gone')), ...reasons], wasTerminating };
   const fields = fieldsOf(writes, latest, result);
   const endpoints = isSlice(entry) ? readyAddressesOf(latest).length : endpointCountOf(latest, cluster);
   const isCounted = isSlice(entry) || (hasSelector(latest) && (isSide || endpoints === 0));

@@ -20,16 +20,19 @@ import { isStranded } from '../../cluster-model/objects/machines.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { isKarmadaControlPlane, isPropagated } from '../../narration/story/karmada.ts';
+import { accountOf } from '../../story/motions/sender.ts';
 import { awaitsClaim } from '../../story/motions/waiting-claims.ts';
 import { endpointsOf, specOf } from '../../story/poses/fields.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Command } from '../command/command.ts';
+import { isDown } from '../parts/places.ts';
 import type { Named } from '../parts/texts.ts';
 import { titleOf } from '../parts/title.ts';
 import { AUTOSCALER_TROUBLES, autoscalerTroubleOf } from './autoscaler.ts';
 import { type Cause, causeOf, eventsOf } from './cause.ts';
 import type { Culprit } from '../parts/culprit.ts';
 import { type Fact, factsOf } from './facts.ts';
+import { crashLoopWordingOf, pendingCaptionOf, stuckRolloutOf } from './impact.ts';
 import { gapsOf } from './gaps.ts';
 import { type Refusal, refusalOf } from './refusal.ts';
 import {
@@ -40,6 +43,7 @@ import {
   finalEvidenceOf,
   hasSelector,
   isBarePod,
+  isDeletion,
   isPod,
   latestOf,
   newRestartsOf,
@@ -72,6 +76,8 @@ export interface Verdict extends Cited {
   readonly trouble?: Trouble;
   /** Of a Pod's trouble on its node. */
   readonly cause?: Cause;
+  /** The trouble blocks a rollout, and old Pods still serve. */
+  readonly isRolloutStuck?: boolean;
   /** The command itself reported an error. */
   readonly refusal?: Refusal;
 }
@@ -95,6 +101,8 @@ const TROUBLES = {
   unready: 'waiting',
   finalizer: 'waiting',
   stranded: 'waiting',
+  schedulerDown: 'waiting',
+  controllersDown: 'waiting',
   ...AUTOSCALER_TROUBLES,
   pending: 'waiting',
   unpropagated: 'waiting',
@@ -124,6 +132,10 @@ const EXPLAINED = [
   'approved',
   'denied',
   'orphaned',
+  'released',
+  'unadopted',
+  'recreated',
+  'moved',
 ] as const;
 
 /** An error that comes later than this after the last write is one that the client waited for. */
@@ -136,6 +148,11 @@ function deletionTroubleOf({ key, object }: KeyedObject, { cluster }: Result): T
   return object.metadata.finalizers?.length ? 'finalizer' : 'ongoing';
 }
 
+const awaitsStoppedScheduler = ({ spec }: Pod, { cluster }: Result): boolean =>
+  !spec.nodeName &&
+  (spec.schedulerName ?? 'default-scheduler') === 'default-scheduler' &&
+  isDown(cluster, 'kube-scheduler');
+
 function podTroubleOf(entry: KeyedObject, result: Result): Trouble['name'] | undefined {
   const pod = entry.object as Pod;
   const isOver = pod.status?.phase === 'Failed' && !result.writes.some(({ key }) => key === entry.key);
@@ -145,6 +162,7 @@ function podTroubleOf(entry: KeyedObject, result: Result): Trouble['name'] | und
   if (newRestartsOf(entry, result) > 0) return 'restarted';
   if (isUnschedulable(pod)) return awaitsClaim(pod) ? 'unbound' : 'unschedulable';
   if (isPodReady(pod)) return undefined;
+  if (awaitsStoppedScheduler(pod, result)) return 'schedulerDown';
   return pod.status?.phase === 'Running' ? 'unready' : 'ongoing';
 }
 
@@ -160,7 +178,8 @@ function waitOf(entry: KeyedObject, word: string, { cluster }: Result): Trouble[
   if (kind === 'Service') return 'external';
   if (kind === 'HorizontalPodAutoscaler') return autoscalerTroubleOf(entry, word, cluster) ?? 'pending';
   if (!WORKLOAD.test(kind)) return 'pending';
-  if (!isKarmadaControlPlane(trace, us)) return 'ongoing';
+  if (!isKarmadaControlPlane(trace, us))
+    return isDown(cluster, 'kube-controller-manager') ? 'controllersDown' : 'ongoing';
   return isPropagated(trace, entry.key, us) ? 'propagating' : 'unpropagated';
 }
 
@@ -203,7 +222,8 @@ function mismatchOf(service: KeyedObject, { cluster, t }: Result): string {
 
 function messageOf(trouble: Trouble, result: Result): string {
   const [{ object, name }, { cluster }] = [trouble, result];
-  if (/^(?:ongoing|stranded|restarted|propagating|unpropagated)$/.test(name)) return '';
+  if (/^(?:ongoing|stranded|schedulerDown|controllersDown|restarted|propagating|unpropagated)$/.test(name))
+    return '';
   if (name === 'endpoints') return mismatchOf(trouble, result);
   if (name === 'finalizer')
     return `finalizers: ${[object.metadata.finalizers ?? [], specOf(object).finalizers ?? []].flat().join(', ')}`;
@@ -276,20 +296,25 @@ function troubled(
   const standIn = cause?.standIn;
   const topic = cause && cause.name !== 'unready' ? (`cause.${cause.name}` as const) : name;
   const headline = t(`replay.outcome.is.${standIn ? 'standIn' : name}`, { ...params, n });
+  const rollout = stuckRolloutOf(trouble, cause, result);
+  const loop = crashLoopWordingOf(trouble, cause, result);
   return {
     kind: standIn ? 'waiting' : TROUBLES[name],
-    headline: sentences([headline, ...extentOf(all, subjects, result)], t),
+    headline:
+      rollout?.headline ?? sentences([loop?.headline ?? headline, ...extentOf(all, subjects, result)], t),
     message: standIn
       ? t('replay.outcome.notSimulated', standIn)
       : (cause?.message ?? messageOf(trouble, result)),
-    caption: [
-      `outcome.${topic}`,
-      topic === 'unready' ? unreadyWhyOf(trouble, result) : `outcome.${topic}`,
-      citedValuesOf(params, stored(trouble.key, object)),
-    ],
+    caption: (rollout ?? loop)?.caption ??
+      pendingCaptionOf(all, result) ?? [
+        `outcome.${topic}`,
+        topic === 'unready' ? unreadyWhyOf(trouble, result) : `outcome.${topic}`,
+        citedValuesOf(params, stored(trouble.key, object)),
+      ],
     concerns: all.map(({ key }) => key),
     trouble,
     ...(cause && { cause }),
+    ...(rollout && { isRolloutStuck: true }),
   };
 }
 
@@ -305,10 +330,14 @@ function explanationOf(facts: readonly Fact[], { writes, cluster }: Result): Nam
   const own = EXPLAINED.find((one) => facts.some(({ name }) => name === one));
   if (own) return `outcome.${own}`;
   if (facts[0]?.name === 'deleted' && writes.some(isForced)) return 'outcome.forced';
+  if (facts[0]?.name === 'unowned') return writes.some(isForced) ? 'outcome.forced' : 'outcome.unowned';
   if (facts[0]?.name === 'ready' && isKarmadaControlPlane(cluster.trace, cluster.us))
     return 'outcome.members';
   if (writes.every(({ isOwn }) => isOwn)) return 'outcome.alone';
   if (facts[0]?.name !== 'deleted') return 'outcome.path';
+  if (facts[0].params['isNamespace']) return 'outcome.contents';
+  if (writes.some((one) => isPod(one) && accountOf(one) === 'generic-garbage-collector' && isDeletion(one)))
+    return 'outcome.cascade';
   const isStopped = writes.some(
     ({ effect, request }) => effect === 'remove' && request.from.startsWith('kubelet/'),
   );
@@ -345,13 +374,15 @@ function succeeded(subjects: readonly KeyedObject[], result: Result): Judgement 
   const facts = factsOf(result);
   const { hasStandIn, skipped } = gapsOf(subjects, result);
   const caveat = skipped ? t('replay.outcome.notRun', { container: skipped.name }) : '';
-  const [headline = '', ...rest] = facts.map(({ name, params }) => t(`replay.outcome.is.${name}`, params));
+  const all = facts.map(({ name, params }) => t(`replay.outcome.is.${name}`, params));
+  // These are only half of the answer. The other half is how the workload is doing.
+  const headlineCount = facts[0]?.name === 'released' || facts[0]?.name === 'recreated' ? 2 : 1;
   const own = distinct(writes.filter(({ isOwn }) => isOwn));
   const [what, variables] = titleOfFacts(facts, result);
   return {
     kind: 'succeeded',
-    headline,
-    message: sentences([caveat, ...rest], t).trim(),
+    headline: sentences(all.slice(0, headlineCount), t),
+    message: sentences([caveat, ...all.slice(headlineCount)], t).trim(),
     caveat,
     hasStandIn,
     caption: [what, explanationOf(facts, result), { ...variables, ...freedVariablesOf(facts) }],

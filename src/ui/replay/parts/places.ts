@@ -106,6 +106,10 @@ export function isDown({ trace, us }: Snapshot, component: string): boolean {
   return parts.length > 0 && parts.every((part) => ![null, 'slow'].includes(partFaultOn(trace, us, part)));
 }
 
+/** Of the ways to be down, the one that the user has called "stop". */
+export const isStopped = ({ trace, us }: Snapshot, component: string): boolean =>
+  trace.parts().every((part) => !part.startsWith(component) || partFaultOn(trace, us, part) === 'stop');
+
 export const sheetsBox = (colours: readonly string[], height: number, isCopy = false): Box =>
   row(
     { gap: height / 5 },

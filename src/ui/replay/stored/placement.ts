@@ -4,7 +4,7 @@ import { isPodActive, isPodReady } from '../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import { type Caption, fact, phrasing } from '../../../protocol/cited-text.ts';
+import { type Caption, countOf, fact, phrasing } from '../../../protocol/cited-text.ts';
 import { type Evidence, inferred, stored } from '../../../protocol/evidence.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { caption } from '../parts/texts.ts';
@@ -122,6 +122,21 @@ export function placementOf(write: Write, scene: Scene): Placement | undefined {
 
 export const admits = (verdict: string | undefined): boolean =>
   verdict === 'allowed' || verdict === 'avoided';
+
+/** The picture has one node, so the caption counts them if the command has kept new Pods off several. */
+export function closedNodesCaptionOf(all: readonly Placement[], { t }: Scene): Caption | undefined {
+  const topic = all[0]?.topic;
+  const isClosed = (one: Placement) => {
+    const [was, is] = one.probes[0]?.verdicts ?? [];
+    return one.topic === topic && admits(was) && !admits(is);
+  };
+  const closed = all.filter(isClosed);
+  if (topic === undefined || closed.length < 2) return undefined;
+  return caption('stored.node.closedSeveral', `stored.${topic}`, {
+    n: countOf(closed.map(({ versions }) => versions[1] as Evidence)),
+    pods: phrasing(t(`replay.stored.node.pods.${topic}`)),
+  });
+}
 
 export function placementCaptionOf({ name, topic, versions, probes }: Placement, { t }: Scene): Caption {
   const [was, is] = probes[0]?.verdicts ?? [];

@@ -37,7 +37,7 @@ import { cardOf, type Link, type Others, referrersOf, type Scene, versionOf } fr
 import { meaningOf, paramsOf, problemOf } from './meaning.ts';
 import { drawMeaning } from './meaning-picture.ts';
 import type { VerdictBar, View } from './pieces.ts';
-import { placementCaptionOf, placementOf } from './placement.ts';
+import { closedNodesCaptionOf, placementCaptionOf, placementOf } from './placement.ts';
 import { drawPlacement } from './placement-picture.ts';
 import { topicOf } from './topics.ts';
 import { isChanged, trafficOf } from './traffic.ts';
@@ -212,11 +212,12 @@ function trafficEndingOf(scene: Scene): Ending | undefined {
 }
 
 function placementEndingOf(scene: Scene): Ending | undefined {
-  const placement = scene.writes.map((write) => placementOf(write, scene)).find(Boolean);
+  const placements = scene.writes.flatMap((write) => placementOf(write, scene) ?? []);
+  const [placement] = placements;
   if (!placement) return undefined;
   const others = othersOf([`Node ${placement.name}`], scene);
   return {
-    ...placementCaptionOf(placement, scene),
+    ...(closedNodesCaptionOf(placements, scene) ?? placementCaptionOf(placement, scene)),
     draw: (sketch, bar) => drawPlacement(sketch, placement, scene, others, bar),
   };
 }

@@ -8,6 +8,7 @@ import { CHANGE_SHARE } from '../../diagram/tween.ts';
 import type { Track, TrackBlock } from '../poses/close-up-pose.ts';
 import { closedPod, podInk } from '../things/pod.ts';
 import {
+  bold,
   centred,
   clipped,
   code,
@@ -110,6 +111,19 @@ function splitOf(track: Track): Readonly<Record<'free' | 'fitting' | 'excess', n
   };
 }
 
+/** From this many times a node's size on, a request that is cut off says how large it is. */
+const FACTOR_MIN = 2;
+
+export const isOverflowing = (track: Track): boolean => splitOf(track).excess > 0;
+
+/** Such as "13×", for a request that is too long to draw to scale. */
+export function factorBox({ request, length }: Track, size: number): Child {
+  const factor = request / length;
+  return (
+    factor >= FACTOR_MIN && Number.isFinite(factor) && bold(`${Math.round(factor)}×`, size, inkOf(TONES.bad))
+  );
+}
+
 export const OVERFLOW_SURFACE = surface(tint(TONES.bad, 0.16), {
   stroke: TONES.bad,
   strokeWidth: 2,
@@ -117,6 +131,14 @@ export const OVERFLOW_SURFACE = surface(tint(TONES.bad, 0.16), {
   radius: 2,
   isGrowing: true,
 });
+
+/** The factor, if width means an amount and there is room for it. */
+function cutMark(track: Track, { width, height }: Size, { label }: Scale): Box {
+  const factor = track.unit > 0 && factorBox(track, label);
+  return factor && factor.width + 4 <= width && factor.height <= height
+    ? row({ padding: [0, 2], paint: surface('var(--bg)', { radius: 3 }) }, factor)
+    : icon('more', Math.min(width, height), INK);
+}
 
 export interface Trial {
   readonly name: string;
@@ -209,7 +231,7 @@ export function trackBox(
             paint: OVERFLOW_SURFACE,
           },
           track.request - free > OVERFLOW_MAX + trial.spill + 0.01 &&
-            icon('more', Math.min(excess * width, height - 2 * inset), INK),
+            cutMark(track, { width: excess * width, height: height - 2 * inset }, scale),
         ),
     ),
     row({ id: `ticks:${node}` }, ...Array.from({ length: count }, () => tick)),
@@ -227,6 +249,12 @@ export function thinTrackBox(
   const pixels = width / (1 + OVERFLOW_MAX);
   const part = (share: number, fill: string, more: BoxOptions = {}) =>
     share > 0 && row({ ...more, width: share * pixels, height, paint: surface(fill, { radius: 2 }) });
+  const isCut = track.request - free > OVERFLOW_MAX;
+  // As on a broken axis, gaps say that a length is left out.
+  const broken = [0.4, 0.12, 0.12].flatMap((share) => [
+    part(excess * share, TONES.bad, { cue }),
+    row({ width: excess * 0.11 * pixels }),
+  ]);
   return row(
     { width },
     row(
@@ -234,6 +262,6 @@ export function thinTrackBox(
       part(track.length - free, 'var(--line3)'),
       colour !== undefined && part(fitting, colour, { cue }),
     ),
-    colour !== undefined && part(excess, TONES.bad, { cue }),
+    ...(colour === undefined ? [] : isCut ? broken : [part(excess, TONES.bad, { cue })]),
   );
 }

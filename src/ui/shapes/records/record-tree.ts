@@ -38,6 +38,18 @@ function rootsOf(records: readonly RecordView[], { drops }: TreeFold): readonly 
   return records.flatMap(top);
 }
 
+/** The step's own records are counted apart from the others, so that its arrow ends on those that it stands for. */
+function foldedBox(records: readonly RecordView[], scale: Scale, cue: number): Box {
+  const own = records.filter(({ role }) => role === 'subject');
+  const others = records.filter(({ role }) => role !== 'subject');
+  if (own.length === 0 || others.length === 0) return sheetsBox(records, scale, cue);
+  return column(
+    { gap: 3 },
+    sheetsBox(others, scale, cue, undefined, 'folded-others'),
+    sheetsBox(own, scale, cue),
+  );
+}
+
 interface Siblings {
   readonly named: readonly { readonly box: Box; readonly children: Siblings }[];
   readonly folded: Box | false;
@@ -96,7 +108,7 @@ export function recordTree(records: readonly RecordView[], fold: TreeFold, scale
         );
         return { box, children: siblingsOf(children, depth + 1) };
       });
-    const folded = rest.length > 0 && sheetsBox(rest, scale, cue);
+    const folded = rest.length > 0 && foldedBox(rest, scale, cue);
     widths[depth] = Math.max(widths[depth] ?? 0, folded ? folded.width : 0);
     return { named, folded };
   };

@@ -406,7 +406,13 @@ export function tileBox(record: RecordView, form: number | 'line' | 'name', scal
 }
 
 /** Records without room for their names. */
-export function sheetsBox(records: readonly RecordView[], scale: Scale, cue: number, max = SHEETS_MAX): Box {
+export function sheetsBox(
+  records: readonly RecordView[],
+  scale: Scale,
+  cue: number,
+  max = SHEETS_MAX,
+  name = 'folded',
+): Box {
   const isAlike = max === SHEETS_MAX && records.every(({ kind }) => kind === records[0]?.kind);
   const undrawn = records.slice(max);
   const sign = isAlike ? `${undrawn.length > 0 ? '… ' : ''}${records[0]?.kind} ×` : '×';
@@ -419,7 +425,7 @@ export function sheetsBox(records: readonly RecordView[], scale: Scale, cue: num
     {},
     {
       ...wrapped(scale.subject * 17, 5, [...sheets, row({ padding: [0, 2] }, count)]),
-      id: recordId('folded'),
+      id: recordId(name),
     },
   );
 }

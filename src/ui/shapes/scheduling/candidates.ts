@@ -40,7 +40,7 @@ import {
   word,
 } from '../basics.ts';
 import { scoreBar, scoreLegend, stageCue } from './scores.ts';
-import { OVERFLOW_MAX, thinTrackBox, trackBlockBox, trackBox, usedOf } from '../nodes/track.ts';
+import { factorBox, OVERFLOW_MAX, thinTrackBox, trackBlockBox, trackBox, usedOf } from '../nodes/track.ts';
 import { trackInsetOf, withUnsized } from '../nodes/tracked-node.ts';
 
 export interface DecisionStyle extends Fit {
@@ -205,15 +205,22 @@ function candidateCard(candidate: Candidate, cue: number, style: DecisionStyle):
   const colour = trialColour(candidate, style);
   const gaugeBoxes = gauges.map((gauge) => {
     const label = word(gauge.name, Math.max(SMALL.label, scale.label - 1));
+    const factor = isTried && factorBox(gauge.track, scale.label);
+    // A single gauge has room beside it.
+    const taken = factor && gauges.length > 1 ? factor.width + 6 : 0;
     return row(
       { id: `gauge:${name}:${gauge.name}`, gap: 6 },
       label,
       thinTrackBox(
         gauge.track,
-        { width: trackWidth / Math.max(1.4, gauges.length) - label.width - 6, height: scale.label * 0.7 },
+        {
+          width: trackWidth / Math.max(1.4, gauges.length) - label.width - 6 - taken,
+          height: scale.label * 0.7,
+        },
         isTried ? pod.colour : undefined,
         cue,
       ),
+      factor && { ...factor, cue },
     );
   });
   return column(

@@ -1,7 +1,7 @@
 /** Chooses the words for a group of writes. Any kind gets a caption, and known relations get a better reason. */
 import { lookupTable } from '../../../base/lookup.ts';
 import { jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
-import { isPodTerminal, isRejected } from '../../../kube/pods/pod-status.ts';
+import { isPodReady, isPodTerminal, isRejected } from '../../../kube/pods/pod-status.ts';
 import { claimKeysOf, SELECTED_NODE } from '../../../kube/pods/volumes.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import { releaseIdOf } from '../../../kube/relations/helm-releases.ts';
@@ -414,6 +414,22 @@ function endpointsWording(writes: Writes, cluster: Snapshot): Wording {
   return ['service', 'endpoints', why, { ready }];
 }
 
+/** Beside Pods that were ready before, the count of the step alone would read as the app's total. */
+function readyWording(writes: Writes, cluster: Snapshot): Wording {
+  const [owner, other] = new Set(writes.map(({ object }) => cluster.ownerOf(object)));
+  const isOneOwner = owner !== undefined && writes.every(({ object }) => cluster.ownerOf(object)) && !other;
+  const ready = (isOneOwner ? cluster.dependentsOf(owner.object) : []).filter(
+    ({ key, object }) =>
+      object.kind === 'Pod' &&
+      isPodReady(object as Pod) &&
+      !object.metadata.deletionTimestamp &&
+      !cluster.isGone(key),
+  );
+  const { length } = keysOf(writes);
+  if (length === 1 || ready.length <= length) return ['run', 'ready', 'ready'];
+  return ['run', 'ready.more', 'ready', { total: countOf(ready.map(({ key }) => cluster.evidenceOf(key))) }];
+}
+
 function failWording(write: Write): Wording {
   const pod = write.object as Pod;
   if (isRestart(write)) return ['run', 'restart', 'restart'];
@@ -450,7 +466,7 @@ export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Sna
     case 'unready':
       return place === 'nodes' ? ['run', effect, effect] : ['reconcile', 'unready.node', 'unready.node'];
     case 'ready':
-      return ['run', effect, effect];
+      return readyWording(writes, cluster);
     case 'fail':
       return failWording(writes[0]);
   }

@@ -23,6 +23,7 @@ import { labelKeysOf, podFactsOf, relevanceTo, shortLabelKey } from './constrain
 import { largestOf, nodesAt, type SceneNode, type ScenePod, scenePodOf } from './node-usage.ts';
 import { rejectionOf } from './rejection.ts';
 import { decidingPluginOf, pluginTexts, rawScoreOf, scoreTableOf, standingOf } from './scores.ts';
+import { isOverflowing } from '../../shapes/nodes/track.ts';
 import { resourceTrack, showsCpu, tileTrack, trackBlockOf, type TrackContext, unsizedOn } from './tracks.ts';
 
 export function stagesOf({ chosen, preemption, nodes }: Decision): readonly DecisionStage[] {
@@ -136,9 +137,15 @@ function candidateOf(whole: SceneNode, view: NodeView | undefined, context: Cont
   const gauges = (['milliCpu', 'memoryInBytes'] as const).filter(
     (resource) => subject.requests[resource] > 0 && !(isCpu && resource === 'milliCpu'),
   );
+  const tiles = tileTrack(node, context);
+  const isTooLarge =
+    decided?.filters.at(-1)?.lacks !== undefined &&
+    gauges.some((resource) => isOverflowing(resourceTrack(node, resource, context)));
+  // A tile has no size, but it must not seem to fit. Two lengths run past the end of any track.
+  const tried = isTooLarge ? { ...tiles, request: 2 * tiles.length } : tiles;
   return {
     name,
-    track: isCpu ? resourceTrack(node, 'milliCpu', context) : tileTrack(node, context),
+    track: isCpu ? resourceTrack(node, 'milliCpu', context) : tried,
     free:
       isCpu && decided && victims.length === 0
         ? t('scene.cpusFree', { cpu: milliCpuToCores(Math.max(0, decided.freeMilliCpu)) })

@@ -110,11 +110,15 @@ function partlyReadyOf(reason: Reason): 'gained' | 'mixed' | 'unready' {
   return reason.params?.['gained'] !== undefined && terminatingCountOf(reason) > 0 ? 'gained' : 'mixed';
 }
 
+const isPullFailure = ({ saw }: Reason): boolean =>
+  typeof saw !== 'number' &&
+  saw.first.some(({ name }) => name === 'ErrImagePull' || name === 'ImagePullBackOff');
+
 /** Of the rule's texts. Some rules have variants. */
 export function prefixOf(reason: Reason): string {
   const { rule, params = {}, wanted, saw } = reason;
   if (rule === 'probe') return `reason.probe.${params['probe']}`;
-  if (params['stage'] === 'create') return 'reason.containers.waiting';
+  if (params['stage'] === 'create') return `reason.containers.${isPullFailure(reason) ? 'pull' : 'waiting'}`;
   if (isKubeletWaiting(reason) || params['stage'] === 'final') return `reason.containers.${params['stage']}`;
   if (params['stage'] === 'published') return 'reason.endpoints.published';
   if (rule === 'endpoints' && matchesOf(saw) < countOf(saw))

@@ -1,4 +1,5 @@
 /** What the flags of `kubectl run` have put into its Pod. */
+import { shellWord } from '../../../base/encoding/shell-word.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
@@ -21,8 +22,8 @@ export function runFlagFields({ request, object }: Write): readonly Field[] {
     { name: 'labels', value: labels.map((pair) => pair.join('=')).join(), look: 'label' },
     plain('env', env.map(({ name, value = '' }) => `${name}=${value}`).join()),
     plain('containerPort', ports.map(({ containerPort }) => containerPort).join()),
-    plain('command', command.join(' ')),
-    plain('args', args.join(' ')),
+    plain('command', command.map(shellWord).join(' ')),
+    plain('args', args.map(shellWord).join(' ')),
   ];
   return fields
     .filter(({ value }) => value !== '')
