@@ -209,6 +209,7 @@ function deletionFacts(result: Result): readonly Fact[] {
     (one) => created.has(uidOf(one)) && !latestOf(one, cluster) && !requests.some((own) => isSame(own, one)),
   );
   const isRecreated = (old: Write) =>
+    !isPod(old) &&
     ownerUidOf(old) !== undefined &&
     writes.some(({ key, isOwn, before }) => key === old.key && !isOwn && !before);
   const dependents = dependentsOf(named, result);

@@ -136,7 +136,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl set image deployment/web nginx=nginx:nope',
     'failed',
-    /Image registry nginx:nope not found.*is failing: \w*ImagePull.*Diagnose.*5 pull/,
+    /Image registry nginx:nope not found.*Rollout stuck.*ImagePullBackOff.*Diagnose.*5 pull/,
     /^pods/,
     /ImagePull/,
   ],
@@ -303,7 +303,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl run crash --image=busybox:1.36 -- false',
     'failed',
-    /exit code 1.*crash (?:is failing|has restarted).*3 restart/,
+    /exit code 1.*crash is in a crash loop.*3 restart/,
     /crash$/,
     /^(?:Error|CrashLoop)/,
   ],
