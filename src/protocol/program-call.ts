@@ -74,6 +74,8 @@ export type ProgramResult =
   | { readonly kind: 'taken-key'; readonly name: string }
   /** `name` is the flag or the command that the model lacks, and `notice` the first line that says so. */
   | { readonly kind: 'not-simulated'; readonly name?: string; readonly notice?: string }
+  /** It removes etcd's data where the model cannot follow. `notice` is the line that says so. */
+  | { readonly kind: 'etcd-data-gap'; readonly notice: string }
   | { readonly kind: 'blocked-download'; readonly url: string }
   | { readonly kind: 'shell-error' | 'shell-syntax' }
   | { readonly kind: 'missing-program'; readonly name: string }

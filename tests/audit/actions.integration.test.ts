@@ -70,6 +70,22 @@ describe('every kind of action has a story with an ending', () => {
 
 /** `.*` stays within a step, and `[^]*` goes on to later ones. */
 const STORIES: Readonly<Partial<Record<Name, RegExp>>> = {
+  'api-down':
+    /^You stop(?!.*clients).*\n.*\napi keeps running.*Service api(?!.*new Pods wait).*3 of 3 Ready.*Users.*would arrive.*\[waits\]$/,
+  'api-down-unexposed': /\nThe 3 Pods of api keep running(?!.*(?:Users|would arrive)).*\[waits\]$/,
+  'api-down-in-traffic': /\napi keeps running(?!.*would).*Users.*request.*\[waits\]$/,
+  'api-back': /exits and is restarted[^]*s after the repair[^]*\[done\]$/,
+  'quorum-lost': /lost its quorum.*\napi keeps running.*do not need etcd.*\[waits\]$/,
+  'scheduler-down': /\napi keeps running.*a client.*Pod for a rollout.*\[waits\]$/,
+  'scheduler-back':
+    /^(?![^]*would bind)[^]*binds Pod web to node-3.*\nPod web becomes Ready.*\nPod web, which had to wait.*\[done\]$/,
+  'controllers-down': /\napi keeps running.*not created.*\[waits\]$/,
+  'controllers-back':
+    /2 of 3 Ready[^]*create Pod api-.*\n.*binds Pod api-[^]*had to wait.*3 of 3 Ready.*\[done\]$/,
+  'etcd-data-removed': /^Losing etcd’s data is not simulated.*cp-1 \| cp-2 \| cp-3.*kubeadm preset/,
+  'kubelets-stopped': /on 2 machines.*node-1 kubelet:.*node-2 kubelet:/,
+  'two-faults': /Several nodes are out of service.*\[waits\]$/,
+  'off-all-workers': /\nNo node is Ready, so no Pod is evicted.*0 of 3 Ready.*\[waits\]$/,
   'add-node': /registers.*\n.*is Ready.*\n.*no Pod was waiting.*\[done\]$/,
   'add-node-for-pod':
     /registers.*\n.*is Ready.*\nFilter: feed.*\n.*binds.*\n.*starts.*\n.*now runs on node-4.*\[done\]$/,
@@ -78,7 +94,7 @@ const STORIES: Readonly<Partial<Record<Name, RegExp>>> = {
   'add-before-delete': /now runs on node-4.*feed.*\[done\]$/,
   'remove-node': /^You remove[^]*NotReady[^]*evicted.*\nA new Pod starts.*removed.*\[waits\]$/,
   'remove-then-delete-node': /Node node-2 is deleted.*\[done\]$/,
-  'power-on': /deletes the evicted Pod’s record[^]*back in service.*\[done\]$/,
+  'power-on': /deletes the evicted Pod’s record[^]*\nPods do not move back to node-2.*stays.*\[done\]$/,
   'power-on-early': /starts the containers[^]*back in service.*\[done\]$/,
   'power-on-for-pod': /as Ready[^]*binds[^]*now runs on node-2.*\[done\]$/,
   'traffic-start': /20 requests.*\nThe requests are answered.*\[done\]$/,
@@ -98,7 +114,8 @@ const STORIES: Readonly<Partial<Record<Name, RegExp>>> = {
   'delete-while-off': /stays Terminating, because .*no power.*3 of 3 Pods are ready.*\[waits\]$/,
   'delete-after-removal': /stays Terminating, because .*\[waits\]$/,
   'off-bare-pods': /evicted.*\nNothing replaces 2 Pods.*\[waits\]$/,
-  'off-deployment': /\nA new Pod starts on another node.*\[waits\]$/,
+  'off-deployment':
+    /but 2 running.*heartbeat \| 2 \| heartbeat.*\n.*2 of 3 Ready[^]*\nA new Pod starts on another node.*\[waits\]$/,
   'off-without-room': /\nThe replacement Pod stays Pending.*\[waits\]$/,
   'off-then-delete': /\nA new Pod starts on another node.*replaces 1 Pod.*\[waits\]$/,
   'off-then-delete-lost': /no Pod is left to evict.*Terminating.*\[waits\]$/,

@@ -67,7 +67,7 @@ export interface ShellObserver {
   start(command: ObservedCommand): number;
   update(id: number, update: ProgramUpdate): void;
   /** A tool has read its options. */
-  parsed(id: number, flags: Flags): void;
+  parsed(id: number, flags: Flags, cwd: string): void;
 }
 
 /** Built anew for each `runShell`, so it may hold closures. */

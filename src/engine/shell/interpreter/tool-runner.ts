@@ -139,7 +139,7 @@ export function runTool(
     files: journaledFiles(process, (path) => {
       justMissed = path;
     }),
-    onParsed: (flags) => host.observer?.parsed(process.command, flags),
+    onParsed: (flags) => host.observer?.parsed(process.command, flags, scope.cwd),
     onNotSimulated: () => observeResult(process, { kind: 'not-simulated' }),
     flavor: host.flavor,
     hostname: host.hostname,

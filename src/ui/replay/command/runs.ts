@@ -45,6 +45,7 @@ const NO_FAILURES = new Set([
   'network',
   'not-simulated',
   'remote-gap',
+  'etcd-data-gap',
   'unfinished',
   'version',
   'no-dependencies',

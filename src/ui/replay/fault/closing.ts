@@ -1,19 +1,16 @@
 /** The last step: the verdict, and what waits. */
-import { isPodReady } from '../../../kube/pods/pod-status.ts';
-import { isSystemObject } from '../../../kube/relations/app.ts';
-import { stored } from '../../../protocol/evidence.ts';
+import type { App } from '../../../kube/relations/app.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
-import { podId } from '../../shapes/things/pod.ts';
-import { Health, isPlaneNeed } from './health.ts';
+import { backlogOf, podVariablesOf } from './backlog.ts';
+import { Health, isPlaneNeed, type PlaneNeed } from './health.ts';
 import type { Impact } from './impact.ts';
-import { citedNodeOf, type Incident, isInPlane, shownNodesOf } from './incident.ts';
-import { podsAt } from './node/site.ts';
-import { userRequestsOf } from './observed.ts';
+import { citedNodeOf, type Incident, isInPlane } from './incident.ts';
 import { subjectViewOf } from './opening.ts';
 import { isHindrance, trialRecord, TRIALS } from './plane-shots.ts';
-import { clientCommandOf, CREATE_COMMANDS, predicted, requestProgramOf } from './predicted.ts';
+import { CREATE_COMMANDS, predicted } from './predicted.ts';
 import { partsWith } from './roles.ts';
+import { servedOf } from './served.ts';
 import { caption, type Named } from './texts.ts';
 import {
   type Elected,
@@ -26,7 +23,6 @@ import {
   shotAbout,
   timingOf,
   type TrialRecord,
-  USERS,
   type View,
 } from './view.ts';
 
@@ -34,8 +30,10 @@ import {
 const isChange = ({ lanes = [], picture }: Shot): boolean =>
   lanes[0]?.end !== undefined || 'written' in picture;
 
-function verdictOf({ outage, harmless }: Impact, reactions: readonly Shot[]): Named<'verdict'> {
+function verdictOf({ outage, outages, harmless }: Impact, reactions: readonly Shot[]): Named<'verdict'> {
   if (shotAbout(reactions, 'hung') && outage?.node !== '') return 'hung';
+  const lost = new Set(outages.flatMap(({ need, node }) => (need === 'power' ? node : [])));
+  if (lost.size > 1 && shotAbout(reactions, 'replaced')) return 'moved-all';
   if (outage?.node && shotAbout(reactions, 'replaced'))
     return shotAbout(reactions, 'deleted') && outage.need !== 'power' ? 'twice' : 'moved';
   if (outage) return outage.need;
@@ -96,34 +94,9 @@ function waitingRecords(incident: Incident, { us, outage }: Impact, t: Translate
     kind: t(`replay.fault.${name}.change`),
     // The controllers still create Pods while only the scheduler is missing.
     note: {
-      text: outage?.need === 'schedule' ? 'Pending' : t('replay.fault.notCreated'),
+      text: t(`replay.fault.${outage?.need === 'schedule' ? 'staysPending' : 'notCreated'}`),
       tone: 'warning',
     },
-  }));
-}
-
-/** A request that a running Pod has received, or else one that it would still answer. */
-function servedFlows(incident: Incident, { us, outages }: Impact, t: Translate): readonly Flow[] {
-  const health = new Health(incident.trace, us);
-  const nodes = shownNodesOf(incident, us).filter((node) => outages.every((one) => one.node !== node));
-  const pods = podsAt(incident.trace, us).filter(
-    ({ key, object }) =>
-      nodes.includes(object.spec.nodeName ?? '') &&
-      !isSystemObject(object) &&
-      isPodReady(object) &&
-      health.runs(key, object),
-  );
-  const real = userRequestsOf(incident, us).findLast(({ key }) => pods.some((pod) => pod.key === key));
-  const look = { fate: 'confirmed', isSecond: true } as const;
-  if (real)
-    return [
-      { ...look, stops: [USERS, podId(real.key)], verb: t('replay.fault.request'), evidence: real.evidence },
-    ];
-  return pods.slice(0, 1).map(({ key, object }) => ({
-    ...look,
-    stops: [USERS, podId(key)],
-    verb: t('replay.fault.arrive.would'),
-    evidence: predicted(incident, us, clientCommandOf(requestProgramOf(object)), stored(key, object)),
   }));
 }
 
@@ -154,7 +127,33 @@ function outageView(incident: Incident, impact: Impact, t: Translate): View {
   const created = first
     ? [trialFlow(incident, impact.us, 'controllers', first, t('replay.fault.create.would'))]
     : [];
-  return { records, flows: [...created, ...servedFlows(incident, impact, t)] };
+  return { records, flows: created };
+}
+
+/** The running app comes first, and then what has to wait. */
+function outageShot(
+  incident: Incident,
+  impact: Impact,
+  [need, app]: readonly [PlaneNeed, App | undefined],
+  shot: Shot,
+  t: Translate,
+): Shot {
+  const view = { ...shot.picture, ...outageView(incident, impact, t) };
+  const served = app && servedOf(incident, impact, need, app, t);
+  if (served === undefined) return { ...shot, picture: { ...view, lanes: closingLanesOf(impact, [], t) } };
+  const { service, flows, ...said } = served;
+  return { ...shot, ...said, picture: { ...view, service, flows: [...(view.flows ?? []), ...flows] } };
+}
+
+/** A repair ends with the Pods that have waited for it, if all of them run. */
+function caughtUpShot(incident: Incident, shot: Shot): Shot | undefined {
+  const { bound, started } = backlogOf(incident);
+  if (started.length === 0 || started.length < bound.length) return undefined;
+  return {
+    ...shot,
+    ...caption('caught-up', 'recovered.end', podVariablesOf(started)),
+    picture: { ...shot.picture, records: started.map(({ key }) => key) },
+  };
 }
 
 /** While only a standby is hit, the leader would handle a new object as usual. */
@@ -168,7 +167,13 @@ function leaderView(incident: Incident, { us }: Impact, t: Translate): View {
   };
 }
 
-export function closingShot(incident: Incident, given: Impact, shots: readonly Shot[], t: Translate): Shot {
+export function closingShot(
+  incident: Incident,
+  given: Impact,
+  app: App | undefined,
+  shots: readonly Shot[],
+  t: Translate,
+): Shot {
   const lanes = closingLanesOf(given, shots, t);
   const slow = shots.map(({ picture }) => picture as View).find(({ gauge }) => gauge === 'latency');
   const isAbsorbed = given.harmless === 'slower' && (lanes.length > 0 || !slow);
@@ -181,8 +186,9 @@ export function closingShot(incident: Incident, given: Impact, shots: readonly S
   const own = verdictOf(impact, shots);
   const name = own === 'failover' && isDetour(incident, shots) ? 'detour' : own;
   const shot = verdictShot(incident, impact, name, timing, shots, t);
-  if (isPlaneNeed(name))
-    return { ...shot, picture: { ...shot.picture, ...outageView(incident, impact, t), lanes } };
+  if (isPlaneNeed(name)) return outageShot(incident, impact, [name, app], shot, t);
+  const caughtUp = name === 'recovered' && caughtUpShot(incident, shot);
+  if (caughtUp) return caughtUp;
   const picture = {
     ...subjectViewOf(incident),
     ...(name === 'absorbed' && leaderView(incident, impact, t)),

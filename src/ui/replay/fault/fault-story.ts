@@ -1,4 +1,5 @@
 /** The story of a fault or a repair: what breaks, who notices and when, what takes over, and what waits. */
+import type { App } from '../../../kube/relations/app.ts';
 import { drawStory } from '../../floor-plan/draw-story.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { ReplayStep } from '../../narration/story-step.ts';
@@ -7,19 +8,22 @@ import type { DrawnStep } from '../../story/stage-step.ts';
 import { MOTION_IN_US } from '../../story/steps.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { QUIET_IN_US } from '../ending/command-end.ts';
+import { biggestAppOf, mainAppOf } from './app.ts';
+import { backlogKeysOf, backlogOf, backlogShots } from './backlog.ts';
 import { closingShot } from './closing.ts';
 import { type FaultSubject, faultPictures } from './drawing/picture.ts';
-import { impactOf } from './impact.ts';
+import { isPlaneNeed } from './health.ts';
+import { type Impact, impactOf } from './impact.ts';
 import type { Incident } from './incident.ts';
 import { metersOf } from './latency.ts';
 import { nodeReactions } from './node-reactions.ts';
 import { retrySteps } from './node/arrival-steps.ts';
-import { siteOf } from './node/site.ts';
+import { podsAt, siteOf } from './node/site.ts';
 import { nodeShots, withTakersFirst } from './node/story.ts';
 import { openingOf } from './opening.ts';
 import { planeReactions } from './plane-reactions.ts';
 import { trialShots } from './trial.ts';
-import { type Shot, type View } from './view.ts';
+import { type Shot, shotAbout, type View } from './view.ts';
 
 const MOTION_IN_SECONDS = 3;
 
@@ -53,19 +57,52 @@ function stepsOfShots(subject: FaultSubject, shots: readonly Shot[], t: Translat
 
 const byTime = (shots: readonly Shot[]): readonly Shot[] => shots.toSorted((a, b) => a.atUs - b.atUs);
 
+function impactAfter(incident: Incident, reactions: readonly Shot[]): Impact {
+  const lastUs = Math.max(incident.action.atUs + SECOND_IN_US, reactions.at(-1)?.atUs ?? 0);
+  return impactOf(incident, Math.min(incident.endUs, lastUs + QUIET_IN_US));
+}
+
+/** While nothing can be written, it makes no difference that the leaders step down. */
+function reactionsOf(incident: Incident, t: Translate): readonly Shot[] {
+  const all = byTime([planeReactions, backlogShots, nodeReactions].flatMap((read) => read(incident, t)));
+  const stepDown = shotAbout(all, 'lease-lost');
+  const others = all.filter((shot) => shot !== stepDown);
+  const need = stepDown && impactAfter(incident, others).outage?.need;
+  return need === 'api' || need === 'store' ? others : all;
+}
+
+/** The app whose Pods have waited. Otherwise the main one, if the fault could be thought to stop it. */
+function followedAppOf(
+  incident: Incident,
+  { us, outage }: Impact,
+  waited: readonly string[],
+): App | undefined {
+  const { trace, action, isRepair, nodes, fault, role } = incident;
+  if (waited.length > 0) return biggestAppOf(podsAt(trace, us).filter(({ key }) => waited.includes(key)));
+  const isSevere = /^(?:stop|crash|power-off)$/.test(fault.kind) && role !== 'client';
+  if (!isPlaneNeed(outage?.need) && nodes.length < 2 && !isSevere) return undefined;
+  return mainAppOf(trace, isRepair ? us : action.atUs - 1);
+}
+
 /** The fault, the reactions that the trace has, what a new request would meet, and the verdict. */
 function clusterShots(incident: Incident, t: Translate): readonly Shot[] {
-  const reactions = byTime([...planeReactions(incident, t), ...nodeReactions(incident, t)]);
-  const lastUs = Math.max(incident.action.atUs + SECOND_IN_US, reactions.at(-1)?.atUs ?? 0);
-  const impact = impactOf(incident, Math.min(incident.endUs, lastUs + QUIET_IN_US));
+  const { isRepair } = incident;
+  const reactions = reactionsOf(incident, t);
+  const impact = impactAfter(incident, reactions);
   const middle = byTime([...reactions, ...trialShots(incident, impact, reactions, t)]);
   const last = impactOf(incident, Math.max(impact.us, middle.at(-1)?.atUs ?? 0));
   const metersAt = metersOf(incident, t);
-  return [openingOf(incident, t), ...middle, closingShot(incident, last, middle, t)].map((shot) =>
-    'subjects' in shot.picture
-      ? shot
-      : { ...shot, picture: { ...shot.picture, meters: metersAt(shot.atUs) } },
-  );
+  const waited = backlogKeysOf(backlogOf(incident));
+  const app = followedAppOf(incident, last, waited);
+  const closing = closingShot(incident, last, app, middle, t);
+  const { service } = closing.picture as View;
+  return [openingOf(incident, t), ...middle, closing].map((shot): Shot => {
+    // Nothing fails over when what was stopped is back.
+    const chapter = isRepair && shot.chapter === 'takeover' ? 'recovery' : shot.chapter;
+    if ('subjects' in shot.picture) return { ...shot, chapter };
+    const shared = { app, service, featured: { keys: waited }, meters: metersAt(shot.atUs) };
+    return { ...shot, chapter, picture: { ...shot.picture, ...shared } };
+  });
 }
 
 /** A single fault on a worker has steps about the inside of its node. */

@@ -19,7 +19,9 @@ const NODE_NEEDS = ['power', 'pods', 'network', 'start', 'routes', 'policy'] as 
 export type Need = (typeof CLUSTER_NEEDS | typeof NODE_NEEDS)[number];
 
 /** Without it, the control plane itself does not work. */
-export const isPlaneNeed = (need: string | undefined): need is 'api' | 'store' | 'control' | 'schedule' =>
+export type PlaneNeed = 'api' | 'store' | 'control' | 'schedule';
+
+export const isPlaneNeed = (need: string | undefined): need is PlaneNeed =>
   need !== 'client' && CLUSTER_NEEDS.some((one) => one === need);
 
 /** A need that is not met. `node` is empty if that holds for the whole cluster. */

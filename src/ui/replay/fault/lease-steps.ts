@@ -5,6 +5,7 @@ import type { PartId } from '../../../protocol/ids.ts';
 import type { HopEvent, NoteEvent } from '../../../protocol/trace.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
+import { backlogOf } from './backlog.ts';
 import { Health } from './health.ts';
 import type { Incident } from './incident.ts';
 import { type Latency, latencyOf } from './latency.ts';
@@ -30,6 +31,7 @@ import {
   type Lane,
   leaseRecord,
   type Shot,
+  type TrialRecord,
   type View,
 } from './view.ts';
 import { machineOf, partsWith, roleOf, shortNameOf } from './roles.ts';
@@ -112,6 +114,19 @@ const variablesOf = (
   ...citedTimingOf(incident.action, lastUsOf(notes), observed(first, ...notes)),
 });
 
+/** The work of a tier: a Pod that really waits for it, or else an example. A Pod that is yet to be created has no record. */
+function workOf(
+  incident: Incident,
+  us: number,
+  tier: Elected,
+  works: boolean,
+  t: Translate,
+): readonly (string | TrialRecord)[] {
+  const { created, bound } = backlogOf(incident);
+  if (created.length + bound.length === 0) return [trialRecord(incident, us, tier, works, t)];
+  return tier === 'scheduler' ? bound.slice(0, 1).map(({ key }) => key) : [];
+}
+
 /** The Lease runs out while nothing is done. */
 function waitShots(
   incident: Incident,
@@ -132,16 +147,21 @@ function waitShots(
   const flows = tiers.flatMap((tier) => readFlows(incident, atUs, tier, t));
   const records = tiers.flatMap((tier) => [
     leaseRecord(tier, isNew ? sinceUs : undefined),
-    trialRecord(incident, atUs, tier, false, t),
+    ...workOf(incident, atUs, tier, false, t),
   ]);
   const params = {
     n: phrasing(tiers.length),
     effect: phrasing(t(`replay.fault.${tiers.length > 1 ? 'both' : (tiers[0] ?? 'scheduler')}.effect`)),
   };
   const name = isNew ? 'observed' : 'expiry';
+  const hasSteppedDown = ({ part }: NoteEvent) =>
+    !incident.parts.includes(part) &&
+    trace.notes.some((note) => note.code === 'leader.lost' && note.part === part && note.atUs < atUs);
+  const expiry = fault.kind === 'stop' ? 'unreleased' : 'expiry';
+  const why = !isNew ? expiry : won.every(hasSteppedDown) ? 'exited' : 'observed';
   return [
     {
-      ...caption(name, fault.kind === 'stop' && !isNew ? 'unreleased' : name, params),
+      ...caption(name, why, params),
       atUs,
       chapter: 'detection',
       picture: { open: tiers, flows, records, lanes },
@@ -226,13 +246,14 @@ function wonShots(
   const flows = won.flatMap((note): readonly Flow[] => {
     const tier = tierOf(note);
     const acquire = writeFlow(incident, note.atUs, note.part, { verb: t('replay.fault.acquire') });
-    if (won.length > 1) return acquire;
-    const { id, evidence } = trialRecord(incident, atUs, tier, true, t);
+    const [work] = workOf(incident, atUs, tier, true, t);
+    if (won.length > 1 || typeof work !== 'object') return acquire;
+    const { id, evidence } = work;
     const stops = [note.part, serverAt(incident, atUs, note.part), id];
     const verb = t(`replay.fault.${TRIALS[tier].verb}.would`);
     return [...acquire, { stops, verb, turn: 1, isSecond: true, evidence }];
   });
-  const records = tiers.flatMap((tier) => [leaseRecord(tier), trialRecord(incident, atUs, tier, true, t)]);
+  const records = tiers.flatMap((tier) => [leaseRecord(tier), ...workOf(incident, atUs, tier, true, t)]);
   const { cause } = vacancyFor(incident, first);
   const why = won.every((note) => vacancyFor(incident, note).cause === cause) ? cause : 'vacant';
   return [
@@ -240,7 +261,7 @@ function wonShots(
     {
       ...caption('lease-won', why, variablesOf(incident, first, won, t)),
       atUs,
-      chapter: 'takeover',
+      chapter: won.every(({ part }) => incident.parts.includes(part)) ? 'recovery' : 'takeover',
       picture: { open: tiers, flows, records, lanes },
       lanes,
     },

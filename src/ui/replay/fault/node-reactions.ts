@@ -9,7 +9,7 @@ import { countOf, fact, type Fact } from '../../../protocol/cited-text.ts';
 import { absent, deleted, type Evidence, observed, stored } from '../../../protocol/evidence.ts';
 import { countOf as amountOf } from '../../../protocol/reason.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
-import { isNewPod, isTaintEvicted, replacementsOf, restartsOf, wasSound } from './pods.ts';
+import { isNewPod, isTaintEvicted, podNameOf, replacementsOf, restartsOf, wasSound } from './pods.ts';
 import { citedNodeOf, type Focus, type Incident } from './incident.ts';
 import { inTurns, writeFlows, writesOf } from './observed.ts';
 import { podKeyOf } from './roles.ts';
@@ -154,6 +154,7 @@ function shotOf<T extends Node | Pod>(
   const params = {
     node: fact(node, versionOf(last)),
     n: changedCountOf(changes),
+    ...(name === 'resumed' && { name: fact(podNameOf(object), versionOf(last)) }),
     ...citedTimingOf(incident.action, last.atUs, versionOf(last)),
   };
   const writes = writesOf(incident, keys, last.atUs, uids).filter(

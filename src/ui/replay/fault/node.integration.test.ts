@@ -78,7 +78,7 @@ const NODES: readonly Row[] = [
       twice: ['cut', 'new', 'Terminating'],
     },
   ],
-  ['heal', { link: ['restored'], removed: ['deleted'], ready: ['Ready'] }],
+  ['heal', { link: ['restored'], removed: ['deleted'], ready: ['Ready'], stayed: ['stays'] }],
   [
     'clock-skew node-1 -300',
     {

@@ -111,6 +111,8 @@ function captionOf(incident: Incident, t: Translate): Caption {
   const [{ repair }, params] = [KINDS[fault.kind], variablesOf(incident, t)];
   const several = isRepair ? 'repairs' : 'faults';
   if (count > 1) return caption(several, several, { n: faultCountOf(incident) });
+  if (isRepair && repair === 'power-on' && nodes.length === 0)
+    return caption(repair, 'power-on.plane', params);
   if (isRepair && repair) return caption(repair, repair, params);
   if (fault.kind === 'isolate' && link) return caption('off-network', 'off-network', params);
   if ('machine' in fault && fault.kind !== 'clock-skew' && nodes.length === 0)

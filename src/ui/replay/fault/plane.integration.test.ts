@@ -56,7 +56,7 @@ const HIGHLY_AVAILABLE: readonly Row[] = [
   ],
   ['heal', { resume: ['thinks it leads'], 'lease-lost': ['steps down'] }],
   ['stop kube-scheduler/cp-2', { release: ['nobody', 'Pending'], 'lease-won': ['new leader'] }],
-  ['crash kube-apiserver/cp-1', { balanced: ['Load balancer', 'crashed', '0 clients'] }],
+  ['crash kube-apiserver/cp-1', { balanced: ['Load balancer', 'crashed'] }],
   [
     'delay etcd-3 etcd-2 800',
     {

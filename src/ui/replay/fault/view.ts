@@ -1,8 +1,10 @@
 /** What one step of a fault's story shows. */
-import { type Caption, fact, type Variables } from '../../../protocol/cited-text.ts';
+import type { App } from '../../../kube/relations/app.ts';
+import { type Caption, fact, phrasing, type Variables } from '../../../protocol/cited-text.ts';
 import { allOf, type Cited, type Evidence, observed } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { NoteEvent } from '../../../protocol/trace.ts';
+import { machineChangeOf } from '../../cluster-model/objects/machines.ts';
 import type { Direction } from '../../narration/direction.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
@@ -103,7 +105,22 @@ export interface Lists {
 export const areEqual = ({ desired, running }: Lists): boolean =>
   desired.length === running.length && desired.every((key) => running.includes(key));
 
+/** The Service through which a client reaches the app. */
+export interface ServedBy {
+  /** The key of its EndpointSlice. */
+  readonly key: string;
+  readonly name: string;
+  /** Users outside the cluster can reach it. */
+  readonly isExternal: boolean;
+}
+
 export interface View {
+  /** Its Pods stand out, and the footer counts them unless it has another gauge. */
+  readonly app?: App | undefined;
+  /** It is drawn from the story's first step to its last. */
+  readonly service?: ServedBy | undefined;
+  /** The Pods that the step is about. They are drawn large on their nodes. */
+  readonly featured?: { readonly keys: readonly string[]; readonly tag?: string };
   /** They show their replicas, from the story's first step to its last. */
   readonly open?: readonly Tier[];
   readonly flows?: readonly Flow[];
@@ -166,6 +183,11 @@ export function timingOf(us: number): { readonly after: number; readonly isSoon:
 export function citedTimingOf(action: NoteEvent, endUs: number, end: Evidence): Variables {
   const inUs = endUs - action.atUs;
   const { after, isSoon } = timingOf(inUs);
-  // A sentence without a form for "at once" would say "0 µs".
-  return { after: fact(isSoon ? inUs : after, allOf(observed(action), end)), isSoon: isSoon === 1 };
+  return {
+    // A sentence without a form for "at once" would say "0 µs".
+    after: fact(isSoon ? inUs : after, allOf(observed(action), end)),
+    isSoon: isSoon === 1,
+    // The player's own "later" counts from the previous step, so a caption names what it counts from.
+    since: phrasing(machineChangeOf(action) ? 2 : Number(action.params['healed'] !== undefined)),
+  };
 }

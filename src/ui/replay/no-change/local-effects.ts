@@ -1,5 +1,5 @@
 /** What a command that sends nothing has changed in its shell, or among the services of its machine. */
-import { type Evidence, stateOf } from '../../../protocol/evidence.ts';
+import { type Cited, type Evidence, stateOf } from '../../../protocol/evidence.ts';
 import { abbreviateHome, type FileListing, HOME } from '../../../protocol/terminal.ts';
 import { partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
@@ -14,6 +14,8 @@ export interface LocalEffects {
   readonly machine: string;
   /** Of that name. */
   readonly evidence: Evidence;
+  /** If the line ran commands on several machines, the first command on each. */
+  readonly machines: readonly (Cited & { readonly name: string })[];
   readonly shell: readonly Field[];
   /** The components on the machine that it has stopped or started. */
   readonly services: readonly Field[];
@@ -66,6 +68,15 @@ export function shellStateAt(
   return { machine, cwd, files: detail?.files?.[machine] ?? {} };
 }
 
+function machinesOf(command: Command): LocalEffects['machines'] {
+  const firsts = command.runs.filter(
+    (run, _, all) => run.machine !== undefined && run === all.find(({ machine }) => machine === run.machine),
+  );
+  return firsts.length > 1
+    ? firsts.map((run) => ({ name: run.machine ?? '', evidence: citeRun(command, run) }))
+    : [];
+}
+
 export function localEffectsOf(command: Command, run: Run): LocalEffects {
   const { prompt, exit } = command;
   const [start, end] = [
@@ -77,11 +88,18 @@ export function localEffectsOf(command: Command, run: Run): LocalEffects {
     run.machine === machine
       ? citeRun(command, run)
       : stateOf(KUBECTL, end.machine ? (exit ?? prompt).atUs : prompt.atUs - 1);
-  if (exit?.text !== '0') return { machine, evidence, shell: [], services: [] };
+  const machines = machine === '' ? [] : machinesOf(command);
+  if (exit?.text !== '0') return { machine, evidence, machines, shell: [], services: [] };
   return {
     machine,
     evidence,
+    machines,
     shell: start.machine === end.machine ? shellChangesOf(command, start.cwd, end.cwd) : [],
-    services: serviceChangesOf(command, machine),
+    services:
+      machines.length === 0
+        ? serviceChangesOf(command, machine)
+        : machines.flatMap(({ name }) =>
+            serviceChangesOf(command, name).map((field) => ({ ...field, name: `${name} ${field.name}` })),
+          ),
   };
 }

@@ -2,12 +2,12 @@
 import { type Evidence, inferred } from '../../../protocol/evidence.ts';
 import { resultOf } from '../../../protocol/program-call.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { type Box, type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
+import { type Box, type BoxOptions, type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { bottomOf, centreOf, lerpPoint, point, rightOf } from '../../diagram/geometry.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { wayBetween } from '../../forms/parts/connect.ts';
 import { pill as pillOf } from '../../forms/parts/marks.ts';
-import { apiserverPanel, etcdPanel, nodePanel } from '../../forms/parts/panels.ts';
+import { apiserverPanel, etcdPanel, nodePanel, panel } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import {
   icon,
@@ -21,10 +21,11 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
+import { countWord } from '../../shapes/count.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { valueBox } from '../../shapes/records/record.ts';
 import type { Drawing, Sketch } from '../../shapes/sketch.ts';
-import { nodeId } from '../../shapes/things/node.ts';
+import { nodeId, nodeShape, nodeTitle } from '../../shapes/things/node.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { Run } from '../command/runs.ts';
 import { isHeader, type OutputLine } from '../parts/output.ts';
@@ -49,6 +50,7 @@ import { type Label, requestLabelOf, responseLabelOf, storedRecordOf, withCode }
 import { DONE_AT, type Remote, type View } from './view.ts';
 
 const FIELDS_MAX = 4;
+const MACHINES_MAX = 5;
 const COMMAND_LINES_MAX = 3;
 /** The room in which a response turns toward its line. */
 const BEND = 24;
@@ -82,6 +84,8 @@ export interface Local {
   readonly hasRequests: boolean;
   /** It fails only after a write. */
   readonly hasWritten: boolean;
+  /** It removes etcd's data, which has no effect in this cluster. */
+  readonly hasEtcdGap: boolean;
   /** The component that a program on a machine has called, or empty. */
   readonly peer: string;
   readonly peerCall: Evidence | undefined;
@@ -166,7 +170,7 @@ function resultBox(local: Local, scale: Scale, width: number, height: number): C
           .map((text) => ({ text }))
       : [];
   const lines = local.lines.length > 0 ? local.lines : typed;
-  if (lines.length === 0 && (hasEffects || error !== '')) return false;
+  if (lines.length === 0 && (hasEffects || error !== '' || local.hasEtcdGap)) return false;
   const terminal = { lines, t, ...(isPiped && { note: t('replay.piped') }) };
   const cue = local.reads.length > 0 ? ANSWERED_AT : DONE_AT;
   if (source === '') return outputBox(terminal, scale, { width, height, cue });
@@ -193,7 +197,10 @@ function scaleFor({ command, lines, error, notice }: Local, scale: Scale, width:
 }
 
 function errorBox(local: Local, scale: Scale, width: number, height: number): Child {
-  const { error, notice, view } = local;
+  const { error, notice, view, hasEtcdGap } = local;
+  // An error only says that the directory is missing, which is part of the same gap.
+  if (hasEtcdGap)
+    return messageBox({ lead: error, reason: notice, colour: TONES.warning }, scale, width, height);
   if (error !== '')
     return messageBox(
       { lead: '', reason: view ? error.replaceAll(HINT, '') : error, colour: colourOf(local) },
@@ -277,12 +284,22 @@ function drawAbsence(sketch: Sketch, from: string, to: string, pill: Box): void 
   sketch.label('absent', pill, lerpPoint(...way, 0.5));
 }
 
+/** The terminal does not say which output came from where, so several machines share one panel. */
+function machinesTitleOf({ effects: { machines } }: Local, scale: Scale, width: number): Child {
+  const titles = machines
+    .slice(0, MACHINES_MAX)
+    .map(({ name, evidence }) => ({ ...nodeTitle(name, scale.subject), evidence }));
+  const more =
+    machines.length > MACHINES_MAX ? [countWord('+', machines.slice(MACHINES_MAX), scale.label)] : [];
+  return machines.length > 0 && wrapped(width, scale.subject, [...titles, ...more]);
+}
+
 function drawOnMachine(sketch: Sketch, local: Local): void {
   const { scale, area, isNarrow } = sketch;
   const {
     cluster,
     t,
-    effects: { machine },
+    effects: { machine, machines },
     hasRequests,
   } = local;
   const pill = absencePill(t('replay.noRequest'), scale);
@@ -293,14 +310,19 @@ function drawOnMachine(sketch: Sketch, local: Local): void {
     : Math.max(scale.subject * 20, area.width - client.width - 16 - PLANE.width - outlet);
   const height = area.height - (isNarrow ? client.height + 10 + PLANE.height + outlet : 104);
   const note = peerBox(local, scale);
-  const heading = nodePanel(machine, scale, { note }).height + scale.gap;
+  const titles = machinesTitleOf(local, scale, width - 2 * scale.padding);
+  const panelOf = (size: BoxOptions, ...inside: readonly Child[]): Box =>
+    titles
+      ? panel({ ...nodeShape(machine, {}), ...size }, scale, titles, ...inside)
+      : nodePanel(machine, scale, { note, ...size }, ...inside);
+  const heading = panelOf({}).height + scale.gap;
   const content = contentOf(local, scale, width - 2 * scale.padding, height - heading);
-  const node = nodePanel(machine, scale, { note, width, height: isNarrow ? 0 : height * 0.85 }, ...content);
+  const node = panelOf({ width, height: isNarrow ? 0 : height * 0.85 }, ...content);
   drawPlaces(sketch, {
     cluster,
     t,
     client,
-    nodes: new Map([[machine, node]]),
+    nodes: new Map([...machines.map(({ name }) => [name, row({})] as const), [machine, node]]),
     inlet: isNarrow ? 10 : 16,
     outlet,
   });

@@ -1,5 +1,5 @@
 /** A command that does its work, or fails, without asking the cluster to change anything. */
-import { fact, type Fact, factsOf, type Variables } from '../../../protocol/cited-text.ts';
+import { countOf, fact, type Fact, factsOf, type Variables } from '../../../protocol/cited-text.ts';
 import { citeResult } from '../command/call-evidence.ts';
 import { type Evidence, observed, observedAll, stateOf } from '../../../protocol/evidence.ts';
 import type { EventId } from '../../../protocol/ids.ts';
@@ -70,10 +70,12 @@ function onwardOf({ allCalls }: Exchange, { trace, action, exit, exchanges }: Co
     .filter((event): event is HopEvent => event.kind === 'hop' && event.role === 'request');
 }
 
-function nameOf({ run, error, reads, effects, peer, hasWritten }: Local): Name {
+function nameOf({ run, error, reads, effects, peer, hasWritten, hasEtcdGap }: Local): Name {
+  if (hasEtcdGap) return 'local.etcdData';
   const known = error === '' ? undefined : ERRORS.find(([, kind]) => resultOf(run, kind))?.[0];
   if (known) return known;
   if (hasWritten) return 'local.late';
+  if (effects.machines.length > 0) return 'local.machines';
   const [service] = effects.services;
   if (service) return service.value === 'active' ? 'local.started' : 'local.stopped';
   if (effects.machine !== '') return peer === '' ? 'local.machine' : 'local.peer';
@@ -122,9 +124,14 @@ function isGapNotice({ by, stream, text }: Printed, { runs }: Command): boolean 
   return resultsOf(printer, 'not-simulated').some(({ notice }) => notice && text.startsWith(notice));
 }
 
+/** The terminal prints this notice itself, so that no redirection hides it. */
+const etcdGapOf = ({ runs }: Command): string | undefined =>
+  runs.flatMap((run) => resultsOf(run, 'etcd-data-gap'))[0]?.notice;
+
 function runOf(exchange: Exchange, command: Command, t: Translate): LocalRun {
-  const { run, output } = exchange;
-  const error = errorOf(exchange, t);
+  const [{ run }, gap] = [exchange, etcdGapOf(command)];
+  const output = exchange.output.filter(({ text }) => gap === undefined || text.trim() !== gap);
+  const error = errorOf({ ...exchange, output }, t);
   const notices = error === '' ? output.filter((one) => isGapNotice(one, command)) : [];
   const lines = linesOf(output.filter((one) => !notices.includes(one)));
   const has = (kind: string) => exchange.allCalls.some((call) => call.kind === kind);
@@ -145,7 +152,7 @@ function runOf(exchange: Exchange, command: Command, t: Translate): LocalRun {
       ],
       'nothing',
     ),
-    notice: notices[0]?.text.split('\n')[0] ?? '',
+    notice: gap ? t('replay.local.etcdData.notice') : (notices[0]?.text.split('\n')[0] ?? ''),
     t,
   };
 }
@@ -161,7 +168,7 @@ function captionOf(local: Local): Pick<View, 'what' | 'why'> {
   const name = nameOf(local);
   // Files on a node are not on the user's computer.
   const isOwn = error === '' ? effects.machine === '' : name !== 'local.syntax';
-  const { what, why } = view && isOwn ? view : { what: name, why: name };
+  const { what, why } = view && isOwn && !local.hasEtcdGap ? view : { what: name, why: name };
   return { what, why: why === 'local.dryRun' && reads.length > 0 ? 'local.dryRead' : why };
 }
 
@@ -185,7 +192,8 @@ function programOf(exchange: Exchange, command: Command, t: Translate): Fact<str
 }
 
 function machineVariablesOf({ effects, peer, peerCall, cluster }: Local): Variables {
-  const { machine, evidence, services } = effects;
+  const { machine, evidence, machines, services } = effects;
+  if (machines.length > 0) return { n: countOf(machines.map((one) => one.evidence)) };
   const service = services[0]?.name;
   return {
     machine: fact(machine, evidence),
@@ -233,12 +241,13 @@ export const localPicture: Picture = (exchange, command, t) => {
     run,
     report,
     program: program.value,
-    command: effects.machine === '' ? line : line.replace(/^ssh \S+ +/, ''),
+    command: effects.machine === '' || effects.machines.length > 0 ? line : line.replace(/^ssh \S+ +/, ''),
     lines,
     error,
     notice,
     source: sourceOf(command),
     hasWritten,
+    hasEtcdGap: etcdGapOf(command) !== undefined,
     view,
     culprit: culpritOf(work, view),
     reads: hasWritten || (view && !view.showsReads) ? [] : allCalls.filter(({ kind }) => kind === 'read'),

@@ -255,6 +255,20 @@ function checkPicture(line: string, picture: string, ...facts: readonly string[]
 
 test.each(COMMANDS)('%s is drawn as %s', (line, picture, ...facts) => checkPicture(line, picture, ...facts));
 
+test.each([
+  ['standard', 'ssh cp-1 "cd /var/lib; sudo rm -rf etcd" 2>/dev/null', true],
+  ['standard', 'ssh cp-2 sudo mv /var/lib/etcd /tmp/old', true],
+  ['standard', 'ssh cp-1 sudo rm -f /var/lib/etcd/backup.db', false],
+  ['standard', 'ssh node-1 sudo rm -rf /var/lib/etcd', false],
+  ['kubeadm', 'ssh cp-1 sudo rm -rf /var/lib/etcd/member', false],
+])('in %s, %s gets a notice about etcd’s data: %s', (preset, line, isGap) => {
+  const fresh = openStoryHarness(42, preset);
+  const [step] = actionStory(fresh.trace, perform(fresh, line), translatorFor('en'));
+  const printed = fresh.trace.logsOf('t1', fresh.trace.frontierUs).map(({ text }) => text);
+  expect(printed.some((text) => text.includes('"kubeadm" preset'))).toBe(isGap);
+  expect(step?.what.code === 'replay.local.etcdData.what').toBe(isGap);
+});
+
 test('a write times out while etcd has no majority', () => {
   for (const member of ['etcd-1', 'etcd-2']) perform(harness, `stop ${member}`);
   checkPicture('kubectl create configmap late', 'rejected.timeout', 'etcd-1', 'result unknown');

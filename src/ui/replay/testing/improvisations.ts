@@ -107,8 +107,23 @@ const TWO_FAULTS: Action = {
   ],
   heal: [],
 };
+const STRAY = 'kubectl run a-stray --image=nginx:1.27';
+const API_DOWN = [1, 2, 3].flatMap((n) => [`stop kube-apiserver/cp-${n}`, 5]).slice(0, -1);
+const NO_CONTROLLERS = [API, NODE_PORT, 'stop kube-controller-manager'];
+const NO_QUORUM = [API, NODE_PORT, 'stop etcd-1', 'stop etcd-2'];
 
 export const IMPROVISATIONS = {
+  'api-down': { preset: 'ha', moves: [STRAY, API, NODE_PORT, ...API_DOWN] },
+  'api-down-unexposed': { moves: [STRAY, API, 'stop kube-apiserver'] },
+  'api-down-in-traffic': { moves: [API, NODE_PORT, traffic(5), 'stop kube-apiserver'] },
+  'api-back': { moves: [API, NODE_PORT, 'stop kube-apiserver', 'heal'] },
+  'quorum-lost': { moves: NO_QUORUM },
+  'scheduler-down': { moves: [API, 'kubectl expose deployment api --port=80', 'stop kube-scheduler'] },
+  'scheduler-back': { moves: [API, 'stop kube-scheduler', 'kubectl run web --image=nginx:1.27', 'heal'] },
+  'controllers-down': { moves: NO_CONTROLLERS },
+  'controllers-back': { moves: [...NO_CONTROLLERS, deleteOn('node-1'), 'heal'] },
+  'etcd-data-removed': { moves: ['for n in 1 2 3; do ssh cp-$n sudo rm -rf /var/lib/etcd/member; done'] },
+  'kubelets-stopped': { moves: [API, 'for n in 1 2; do ssh node-$n sudo systemctl stop kubelet; done'] },
   'add-node': { moves: [API, ADD] },
   'add-node-for-pod': { moves: [FULL, FEED, ADD] },
   'add-node-in-vain': { moves: [sized('huge', '64'), ADD] },
@@ -145,6 +160,7 @@ export const IMPROVISATIONS = {
   'add-before-delete': { moves: [FULL, FEED, ADD, 1, 'kubectl delete pod -l app=api'], told: -2 },
   'delete-while-off': { moves: [API, OFF, 60, 'kubectl delete pod -l app=api'] },
   'delete-after-removal': { moves: [API, REMOVE, 60, 'kubectl delete pod -l app=api'] },
+  'off-all-workers': { moves: [API, 'power-off node-1', 3, 'power-off node-3', 3, OFF] },
   'off-bare-pods': { moves: [pinned('web'), pinned('db'), OFF] },
   'off-deployment': { moves: [API, OFF] },
   'off-then-delete': { moves: [API, OFF, 100, deleteOn('node-1')], told: 1 },

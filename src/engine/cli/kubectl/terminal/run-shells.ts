@@ -186,6 +186,7 @@ function runOne(draft: Draft, before: ShellProcess): void {
       if (parent === undefined) show(draft, shell.session, piece);
       else emit(draft, parent, piece);
   for (const notice of turn.notices) log(draft, shell.session, 'stderr', `kube-orrery: ${notice}`);
+  for (const notice of observer.notices) log(draft, shell.session, 'stderr', notice);
   for (const call of turn.cancelledCalls) {
     const job = findJob(draft, ({ caller }) => caller?.shell === shell.id && caller.call === call);
     if (job !== undefined) killJob(draft, job);

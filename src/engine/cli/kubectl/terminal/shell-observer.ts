@@ -3,6 +3,7 @@ import type { Flags } from '../../../../base/getopt.ts';
 import type { Destination, ProgramCall, ProgramUpdate } from '../../../../protocol/program-call.ts';
 import type { ExternalCall, ObservedCommand, ShellObserver } from '../../../shell/host.ts';
 import { type Draft, sessionOf } from './draft.ts';
+import { ETCD_DATA_NOTICE, removesUnmodeledData } from './etcd-data.ts';
 import { recordPrograms } from './program-log.ts';
 import type { ShellProcess } from './state.ts';
 
@@ -33,6 +34,8 @@ function toolFactsOf({ values, operands }: Flags, line: string): ProgramUpdate {
 }
 
 export interface TurnObserver extends ShellObserver {
+  /** Whole lines about gaps in the model that the turn's commands have met. */
+  readonly notices: ReadonlySet<string>;
   readonly record: (calls: readonly ExternalCall[]) => void;
 }
 
@@ -43,6 +46,7 @@ export function observeTurn(draft: Draft, { session, machine, parent }: ShellPro
   const origin = caller?.prompt ?? programs.prompt;
   const started: ObservedCommand[] = [];
   const updates: (readonly [number, ProgramUpdate])[] = [];
+  const notices = new Set<string>();
   // Each shell numbers its own pipes.
   const pipeName = (pipe: string) => `${callerId}/${pipe}`;
   const destinationOf = (stdout: Destination): Destination => {
@@ -65,11 +69,15 @@ export function observeTurn(draft: Draft, { session, machine, parent }: ShellPro
   });
   return {
     origin,
+    notices,
     start: (command) => programs.lastId + started.push(command),
     update: (id, update) => void updates.push([id, update]),
-    parsed(id, flags) {
+    parsed(id, flags, cwd) {
       const name = started[id - programs.lastId - 1]?.name ?? '';
       if (DESCRIBED.has(name)) updates.push([id, toolFactsOf(flags, line)]);
+      if (!removesUnmodeledData(draft.config, { name, operands: flags.operands, cwd, machine })) return;
+      notices.add(ETCD_DATA_NOTICE);
+      updates.push([id, { results: [{ kind: 'etcd-data-gap', notice: ETCD_DATA_NOTICE }] }]);
     },
     record(externals) {
       if (started.length + updates.length === 0) return;

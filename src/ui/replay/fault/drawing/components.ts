@@ -87,7 +87,9 @@ function entryBox({ us, entries, scale }: Context, part: PartId, width: number):
 
 function clientsLine(context: Context, part: PartId): Child {
   const n = balancerOf(context)?.servers.find(({ id }) => id === part)?.clients.length;
-  if (n === undefined) return undefined;
+  // The load balancer may still count connections to a process that has ended.
+  const isHung = /^(?:pause|isolate)$/.test(partFaultOn(context.trace, context.us, part) ?? '');
+  if (n === undefined || !(isHung || context.health.works(part))) return undefined;
   const evidence = stateOf(partsWith(context.trace, 'balancer')[0] ?? '', context.us);
   return { ...word(context.t('replay.fault.clients', { n }), context.scale.label, 'var(--t2)'), evidence };
 }
@@ -194,7 +196,10 @@ function notesOf(context: Context, tier: Tier): readonly Note[] {
 function outageNoteOf({ verdict, outages = [], t }: Context, tier: Tier): readonly Note[] {
   const lacks = (need: string) => outages.some((outage) => outage.need === need);
   // With kube-apiserver down, etcd is only idle.
-  const isOut = verdict !== undefined && lacks(NEEDS[tier]) && !(tier === 'etcd' && lacks('api'));
+  const isIdle = tier === 'etcd' && lacks('api');
+  // No Pod waits for the scheduler while none can be created.
+  const hasNoWork = tier === 'scheduler' && (lacks('api') || lacks('store'));
+  const isOut = verdict !== undefined && lacks(NEEDS[tier]) && !isIdle && !hasNoWork;
   return isOut ? [{ text: t(`replay.fault.${NEEDS[tier]}.out`), tone: 'warning' }] : [];
 }
 

@@ -24,6 +24,7 @@ import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { transitsOf } from '../latency.ts';
 import { MESSAGES_SHOWN } from '../plane-shots.ts';
 import { type Lane, type Meter, timingOf, type Wait } from '../view.ts';
+import { appGauge } from './app-gauge.ts';
 import type { Context } from './context.ts';
 
 /** The mark of a limit leaves room for a bar that goes past it. */
@@ -276,13 +277,14 @@ function meterOf({ gauge, verdict, t, meters = [] }: Context): Meter | undefined
 }
 
 function gaugeBox(context: Context, width: number): Child {
-  const { gauge, wait, controller } = context;
+  const { gauge, wait, controller, app } = context;
   if (wait && !controller) return waitBox(context, wait, width);
   if (gauge === 'clocks') return clocksBox(context);
   if (gauge === 'disk') return diskBox(context, width);
   const messages = gauge === 'messages' && messagesBox(context, width);
   const meter = gauge && meterOf(context);
-  return messages || (meter ? meterBox(context, meter, width) : lanesBox(context, width));
+  if (messages || meter) return messages || (meter && meterBox(context, meter, width));
+  return lanesBox(context, width) || (app && appGauge(context, app, width));
 }
 
 function verdictBox({ scale }: Context, { text, tone }: Note, width: number): Box {
@@ -307,7 +309,10 @@ export function footerBox(context: Context, width: number): Box | undefined {
   const { verdict, scale, fold } = context;
   const own = verdict && verdictBox(context, verdict, width);
   const room = own ? width - own.width - scale.padding : width;
-  const gauge = (!own || room > scale.label * 34) && (fold < 2 || !own) && gaugeBox(context, room);
+  const gauge =
+    (!own || room > scale.label * (context.app && !context.lanes?.length ? 22 : 34)) &&
+    (fold < 2 || !own) &&
+    gaugeBox(context, room);
   if (!gauge) return own && column({ justify: 'centre' }, own);
   return row({ gap: scale.padding }, own, { ...column({ justify: 'centre' }, gauge), grow: 1 });
 }

@@ -244,21 +244,26 @@ function openBody(context: Context, node: string, width: number): readonly Child
 
 /** The Pods that a message goes to, the new ones and the other replicas of the open node's Pods stand out. */
 function foldedBody(context: Context, node: string, width: number): readonly Child[] {
-  const { cluster, scale, fold, visited, site, t } = context;
+  const { cluster, scale, fold, visited, site, app, featured, t } = context;
   const apps = new Set(site?.subject === 'node' ? site.pods.map(({ object }) => appOf(object).id) : []);
   const pods = podsOn(context, node).map((entry): PodView => {
     const isFresh = isNews(context, entry) && isPodReady(entry.object);
-    const role = isFresh
-      ? 'subject'
-      : visited.has(podId(entry.key)) || apps.has(appOf(entry.object).id)
-        ? 'related'
-        : 'other';
-    const tag = isFresh ? t('replay.node.new.label') : undefined;
+    const isFeatured = featured?.keys.includes(entry.key) === true;
+    const isMain = site === undefined && appOf(entry.object).id === app?.id;
+    const role =
+      isFresh || isFeatured || isMain
+        ? 'subject'
+        : visited.has(podId(entry.key)) || apps.has(appOf(entry.object).id)
+          ? 'related'
+          : 'other';
+    const tag = isFresh ? t('replay.node.new.label') : isFeatured ? featured?.tag : undefined;
     return { ...podViewOf(entry, role, cluster), ...lookOf(context, entry), status: '', tag };
   });
   const evidence = cluster.evidenceOf(`nodes/${node}`);
   const view = { name: node, evidence, pods, notes: [], isSubject: false, order: 0, othersLabel: 'Pod' };
-  const style = { scale: { ...scale, subject: scale.label }, width, cellSize: 0, cue: WORK_CUE };
+  // Beside an open node there is no room for large names.
+  const size = site === undefined && fold === 0 ? scale.subject : scale.label;
+  const style = { scale: { ...scale, subject: size }, width, cellSize: 0, cue: WORK_CUE };
   return [podsTray(view, fold > 2 ? 'card' : fold > 0 ? 'open' : 'full', width, style)];
 }
 
@@ -290,12 +295,16 @@ function nodeBox(context: Context, node: string, isOpen: boolean, width: number)
 }
 
 export function nodePlace(context: Context, node: string): PlaceContents {
-  const { trace, us, site, nodes, visited } = context;
+  const { trace, us, site, nodes, visited, featured, app } = context;
+  const isMeant = ({ key, object }: Entry) =>
+    visited.has(podId(key)) ||
+    featured?.keys.includes(key) === true ||
+    (!site && appOf(object).id === app?.id);
   const isOpen = node === (site?.node ?? (nodes.length === 1 ? nodes[0] : undefined));
   const isUsed =
     nodes.includes(node) ||
     [...visited].some((stop) => nodeOf(stop) === node) ||
-    podsAt(trace, us).some(({ key, object }) => object.spec.nodeName === node && visited.has(podId(key)));
+    podsAt(trace, us).some((entry) => entry.object.spec.nodeName === node && isMeant(entry));
   return {
     id: nodeId(node),
     role: isOpen ? 'open' : isUsed ? 'used' : 'idle',
@@ -305,7 +314,8 @@ export function nodePlace(context: Context, node: string): PlaceContents {
   };
 }
 
-function usersBox({ trace, us, site, visited, scale, isNarrow, t }: Context, width: number): Box {
+function usersBox(context: Context, width: number): Box {
+  const { trace, us, site, visited, scale, isNarrow, t } = context;
   if (visited.has(NETWORK)) {
     const paint = surface(tint(TONES.plain, 0.1), { stroke: LINE, isDashed: true, radius: 13 });
     return column(
@@ -313,9 +323,11 @@ function usersBox({ trace, us, site, visited, scale, isNarrow, t }: Context, wid
       bold(t('replay.node.network.label'), scale.label),
     );
   }
-  const name = site ? (isAggregated(site) ? 'API' : t('replay.node.client.label')) : t('replay.fault.users');
+  const isInside = site !== undefined || context.service?.isExternal === false;
+  const name =
+    site && isAggregated(site) ? 'API' : t(isInside ? 'replay.node.client.label' : 'replay.fault.users');
   const padding = [scale.gap * 2, 8] as const;
-  const service = site?.service && visited.has(SERVICE) ? site.service : undefined;
+  const service = visited.has(SERVICE) ? (site ?? context).service : undefined;
   const caller = centred(
     { id: USERS, grow: isNarrow ? 1 : 0, padding, paint: panelPaint({ emphasis: 'normal' }) },
     panelTitle('users', name, scale.label),
@@ -332,12 +344,12 @@ function usersBox({ trace, us, site, visited, scale, isNarrow, t }: Context, wid
     id: SERVICE,
     evidence: evidenceAt(trace, service.key, us),
     grow: 2,
-    justify: 'end',
+    justify: site ? 'end' : 'centre',
     padding: [scale.gap, 8],
     paint,
   } as const;
   const card = isNarrow ? row({ ...options, gap: 5 }, ...title) : centred(options, ...title);
-  return (isNarrow ? row : column)({ gap: scale.label * 2, align: 'stretch' }, caller, card);
+  return (isNarrow ? row : column)({ gap: scale.label * (site ? 2 : 4.5), align: 'stretch' }, caller, card);
 }
 
 export function usersPlace(context: Context): PlaceContents | undefined {

@@ -15,6 +15,7 @@ import { type Change, changedCountOf, changesOf, matching } from '../node-reacti
 import { writesOf } from '../observed.ts';
 import { nodeChangesOf, SETTLE_IN_US } from './changes.ts';
 import { readyUsOf, recoverySteps } from './recovery-steps.ts';
+import { returnSteps } from './return-steps.ts';
 import { podsAt, type Site } from './site.ts';
 import { keysOf, nodeKeyOf, Script, type Step } from './stage.ts';
 
@@ -98,7 +99,7 @@ function withEarlyReport(site: Site, steps: readonly Step[]): readonly Step[] {
   return [report, ...steps.filter(({ what }) => what.code !== 'replay.node.ready.what')];
 }
 
-/** A node that only returns needs no further step, unless it takes a Pod. */
+/** A node that only returns needs no further step, unless it takes a Pod or its own were replaced. */
 export function arrivalSteps(site: Site): readonly Step[] {
   const registration = machineChangeOf(site.action) ? registrationSteps(site) : [];
   const [isNew, readyUs] = [registration.length > 0, readyUsOf(site)];
@@ -108,9 +109,10 @@ export function arrivalSteps(site: Site): readonly Step[] {
     ...own.map((step): Step => (isNew ? { ...step, chapter: 'join' } : step)),
     ...taking,
   ].toSorted((a, b) => a.atUs - b.atUs);
-  if (taking.length === 0 && !(isNew && readyUs !== undefined)) return steps;
   const lastUs = Math.max(readyUs ?? 0, (steps.at(-1) as Step).atUs);
-  return [...steps, closingStep(site, Math.min(site.endUs, lastUs + SETTLE_IN_US))];
+  const endUs = Math.min(site.endUs, lastUs + SETTLE_IN_US);
+  if (taking.length > 0 || (isNew && readyUs !== undefined)) return [...steps, closingStep(site, endUs)];
+  return readyUs === undefined ? steps : [...steps, ...returnSteps(site, endUs)];
 }
 
 /** The scheduler's new attempt for the first Pod that the node takes, as its close-up. */

@@ -172,6 +172,11 @@ function probeFlow(site: Site, { verb, tone }: Call, us: number): Flow {
 
 function observedFlows(site: Site, call: Call, stage: Stage, us: number): readonly Flow[] {
   const { from, to, name, verb, tone } = call;
+  // Each of the other nodes that are drawn sends its own.
+  if (from === 'peers' && site.peers.length > 1)
+    return site.peers
+      .slice(0, 2)
+      .flatMap((peer) => observedFlows({ ...site, peers: [peer] }, call, stage, us));
   const fate = FATES[tone];
   if (name === 'probe') return [probeFlow(site, call, us)];
   if (to === 'pods') return containerFlows(site, call, stage, us);

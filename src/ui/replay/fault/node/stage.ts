@@ -36,7 +36,10 @@ export interface Prediction extends Omit<Call, 'name'> {
 
 /** What a step is about, in the terms of its site. `flows.ts` looks its calls up in the trace. */
 export interface Stage
-  extends Pick<View, 'written' | 'morePods' | 'uids' | 'controller' | 'wait' | 'failures' | 'lists'> {
+  extends Pick<
+    View,
+    'written' | 'morePods' | 'uids' | 'controller' | 'wait' | 'failures' | 'lists' | 'featured'
+  > {
   readonly calls?: readonly Call[];
   readonly predictions?: readonly Prediction[];
   /** What would become of a new object on the node. */

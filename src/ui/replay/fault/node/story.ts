@@ -4,6 +4,7 @@ import { observed } from '../../../../protocol/evidence.ts';
 import { isOnLink } from '../../../../protocol/fault.ts';
 import type { Note } from '../../../shapes/poses/pose.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { biggestAppOf } from '../app.ts';
 import { Health } from '../health.ts';
 import { compareTrips, renewalsOf } from '../latency.ts';
 import { machineChangeOf } from '../../../cluster-model/objects/machines.ts';
@@ -120,6 +121,7 @@ function viewOf(site: Site, stage: Stage, us: number, mark: Note | undefined): V
   return {
     ...rest,
     uids,
+    app: site.lostNode === undefined ? undefined : biggestAppOf(pods),
     flows: flowsOf(site, { ...stage, uids }, us),
     records: [...records, ...(trial ? [trialRecordOf(site, us)] : [])],
     ...(trial && { trial: { ...trial, evidence: trialEvidenceOf(site, us) } }),
