@@ -41,6 +41,7 @@ async function settle(user: User): Promise<void> {
   if (status === 'ready' && hasCluster(place)) {
     if (trouble.hasBegun) trouble.end();
     await page.until(() => expect(page.session.state.engine, `${WORK}: the engine`).toBe('ready'));
+    await page.until(() => expect(page.session.state.player.status, 'the chapter').not.toBe('loading'));
   }
   await page.input(() => undefined);
 }

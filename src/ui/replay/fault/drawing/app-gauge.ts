@@ -23,7 +23,7 @@ export function appGauge({ trace, us, cluster, scale, t }: Context, app: App, wi
       row({
         width: size * 1.6,
         height: size * 1.1,
-        paint: blockLook({ state: i < ready.length ? 'ready' : 'off', colour }, colour).paint,
+        paint: blockLook({ state: i < ready.length ? 'ready' : 'off' }, colour).paint,
       }),
     );
   const contrast = { text: t('replay.fault.app.running', { n: running.length }), tone: 'warning' } as const;
