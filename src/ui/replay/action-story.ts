@@ -29,6 +29,7 @@ import { MOTION_IN_US, stepsOf } from '../story/steps.ts';
 import { isWatchEvent, writesOf } from '../cluster-model/objects/writes.ts';
 import { faultStory } from './fault/fault-story.ts';
 import { incidentOf } from './fault/incident.ts';
+import { killedProcessOf } from './fault/killed-process.ts';
 import { plainSteps, untypedCommand } from './other-actions.ts';
 import { isIncident, originOf, SETTLE_IN_US, storyEndOf } from './story-end.ts';
 import { trafficStory } from './traffic-story.ts';
@@ -161,6 +162,18 @@ function withOutcome(
 const hasAftermath = ({ writes }: Episode, motions: readonly Motion[]): boolean =>
   motions.some((motion) => motion.writes.some((write) => isForced(write) || !writes.includes(write)));
 
+/** What follows when a command has ended a container. Its own steps, up to `last`, show how that began. */
+function reactionSteps(
+  { trace, action, untilUs }: Episode,
+  last: ReplayStep,
+  t: Translate,
+): readonly ReplayStep[] {
+  const killed = killedProcessOf(trace, action, untilUs);
+  return (killed ? faultStory(killed, t) : [])
+    .filter(({ atUs }) => atUs > last.standUs)
+    .map((step) => ({ ...step, root: action.id }));
+}
+
 /** Writes become motions, and every other exchange gets the picture of its kind. */
 export function actionStory(trace: TraceWindow, note: NoteEvent, t: Translate): readonly ReplayStep[] {
   const action = originOf(trace, note);
@@ -176,6 +189,8 @@ export function actionStory(trace: TraceWindow, note: NoteEvent, t: Translate): 
   if (motions.length === 0) {
     const steps =
       forms.length > 0 ? withFormSteps(trace, [], forms) : plainSteps(trace, action, episode.untilUs, t);
+    const reactions = reactionSteps(episode, steps.at(-1) as ReplayStep, t);
+    if (reactions.length > 0) return [...withForms(trace, steps, t), ...reactions];
     const ending = command ? endingOfCommand(command) : { ending: 'done' as const };
     return withForms(trace, steps.with(-1, { ...(steps.at(-1) as ReplayStep), ...ending }), t);
   }

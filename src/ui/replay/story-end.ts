@@ -6,6 +6,7 @@ import { CLIENTS } from '../trace/traffic/traffic-log.ts';
 import { commandEndOf, QUIET_IN_US } from './ending/command-end.ts';
 import { type Progress, progressOf } from './ending/progress.ts';
 import { incidentOf } from './fault/incident.ts';
+import { killedProcessOf } from './fault/killed-process.ts';
 import { requestOf } from './other-actions.ts';
 import { trafficEndOf } from './traffic-story.ts';
 
@@ -44,7 +45,8 @@ export function storyEndOf(trace: TraceWindow, note: NoteEvent): number {
   const prompt = trace
     .effectsOf(action.id)
     .find((event) => event.kind === 'log' && event.stream === 'prompt');
-  return commandEndOf(trace, action, () =>
+  const endUs = commandEndOf(trace, action, () =>
     prompt?.kind === 'log' ? progressOf(trace, action, prompt) : untypedProgressOf(trace, action),
   );
+  return Math.max(endUs, killedProcessOf(trace, action, endUs)?.endUs ?? 0);
 }

@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'react';
 import css from './presenter.module.css';
 
-/** A ring around the mouse: from the last row an arrow is not found. A finger needs none. */
+/** A ring around the mouse: from the last row an arrow is not found. A finger needs none, and a clicker hides it. */
 export function PointerHighlight() {
   const ring = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -16,7 +16,9 @@ export function PointerHighlight() {
     const leave = () => show(false);
     window.addEventListener('pointermove', move, { capture: true, passive: true });
     document.documentElement.addEventListener('pointerleave', leave);
+    window.addEventListener('keydown', leave, true);
     return () => {
+      window.removeEventListener('keydown', leave, true);
       window.removeEventListener('pointermove', move, true);
       document.documentElement.removeEventListener('pointerleave', leave);
     };

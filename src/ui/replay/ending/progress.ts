@@ -23,6 +23,8 @@ const SILENT_IN_US = 4 * SECOND_IN_US;
 const REPEATS = { afterInUs: 20 * SECOND_IN_US, seconds: 6 } as const;
 /** A job in the background begins its work after the exit code. */
 const JOB_START_IN_US = 2 * SECOND_IN_US;
+/** The kubelet reports within this time that a program in a container has ended that container. */
+export const EXIT_REPORT_IN_US = 1_500_000;
 
 /** Other programs watch in order to wait for something, and then exit. */
 const isEndless = ({ kind, query, facts }: Call): boolean =>
@@ -47,8 +49,10 @@ export function progressOf(trace: TraceWindow, action: NoteEvent, prompt: LogEve
     viewStateDetailOf(trace.viewStateAt(KUBECTL, us), 'kubectl')?.sessions.some(
       ({ id, editor, download }) => id === prompt.source && (editor ?? download) !== undefined,
     ) === true;
+  const hasExec = exit !== undefined && calls().some(({ kind }) => kind === 'exec');
+  const lagInUs = hasJob ? JOB_START_IN_US : hasExec ? EXIT_REPORT_IN_US : 0;
   return {
-    exitUs: (exit?.atUs ?? Number.POSITIVE_INFINITY) + (hasJob ? JOB_START_IN_US : 0),
+    exitUs: (exit?.atUs ?? Number.POSITIVE_INFINITY) + lagInUs,
     isWatchingAt: (us) => hasOpen(us, ({ kind }) => kind === 'watch'),
     streamsOnAt(us) {
       const printed = logs.filter(({ atUs }) => atUs <= us).map(({ atUs }) => atUs);

@@ -16,6 +16,7 @@ import { centred, clipped, code, GROUND, inkOf, surface, tint, TONES } from '../
 import type { Sketch } from '../../shapes/sketch.ts';
 import { podId, podTarget } from '../../shapes/things/pod.ts';
 import { spanOf } from '../../shapes/timing.ts';
+import { EXIT_REPORT_IN_US } from '../ending/progress.ts';
 import { isPassedOn } from '../parts/processing.ts';
 import { drawPodRun } from './pod-run-picture.ts';
 import { podRequestOf } from './pod-request.ts';
@@ -68,9 +69,6 @@ function purposeOf({ exchange, call }: Stream, argv: readonly string[], prompt: 
   return prompt === '' ? 'exec' : 'shell';
 }
 
-/** The kubelet reports a container's exit within this time. */
-const REPORT_IN_US = 1_500_000;
-
 function hasContainerStopped(stream: Stream): boolean {
   const {
     call,
@@ -78,7 +76,7 @@ function hasContainerStopped(stream: Stream): boolean {
     key,
     pod,
   } = stream;
-  const later = podAt(trace, key, Math.min(trace.frontierUs, endedAtUs(stream) + REPORT_IN_US));
+  const later = podAt(trace, key, Math.min(trace.frontierUs, endedAtUs(stream) + EXIT_REPORT_IN_US));
   const [before, after] = [pod, later].map((one) =>
     one?.status?.containerStatuses?.find(({ name }) => name === call.query.get('container')),
   );
