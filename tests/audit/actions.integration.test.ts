@@ -72,14 +72,14 @@ describe('every kind of action has a story with an ending', () => {
 const STORIES: Readonly<Partial<Record<Name, RegExp>>> = {
   'api-down':
     /^You stop(?!.*clients).*\n.*\napi keeps running.*Service api(?!.*new Pods wait).*3 of 3 Ready.*Users.*would arrive.*\[waits\]$/,
+  'api-down-at-once': /^You stop all 3 replicas of kube-apiserver\./,
   'api-down-unexposed': /\nThe 3 Pods of api keep running(?!.*(?:Users|would arrive)).*\[waits\]$/,
   'api-down-in-traffic': /\napi keeps running(?!.*would).*Users.*request.*\[waits\]$/,
   'api-back': /exits and is restarted[^]*s after the repair[^]*\[done\]$/,
   'quorum-lost': /lost its quorum.*\napi keeps running.*do not need etcd.*\[waits\]$/,
-  'scheduler-down': /\napi keeps running.*a client.*Pod for a rollout.*\[waits\]$/,
-  'scheduler-back':
-    /^(?![^]*would bind)[^]*binds Pod web to node-3.*\nPod web becomes Ready.*\nPod web, which had to wait.*\[done\]$/,
-  'controllers-down': /\napi keeps running.*not created.*\[waits\]$/,
+  'scheduler-down': /\nThe 3 Pods of api keep running(?!.*would arrive).*Pod for a rollout.*\[waits\]$/,
+  'scheduler-back': /^(?![^]*would bind)[^]*binds Pod web to node-3.*\nPod web, which had to wait.*\[done\]$/,
+  'controllers-down': /\nThe 3 Pods of api keep running.*not created.*\[waits\]$/,
   'controllers-back':
     /2 of 3 Ready[^]*create Pod api-.*\n.*binds Pod api-[^]*had to wait.*3 of 3 Ready.*\[done\]$/,
   'etcd-data-removed': /^Losing etcd’s data is not simulated.*cp-1 \| cp-2 \| cp-3.*kubeadm preset/,
@@ -106,7 +106,7 @@ const STORIES: Readonly<Partial<Record<Name, RegExp>>> = {
   'dashboard-list': /GET request, and answers with 200.*headlamp.*\[done\]$/,
   'dashboard-scale': /headlamp scales Deployment api from 3 to 4, and 4 Pods are running.*\[done\]$/,
   'dashboard-refusal': /Authorization fails.*\[refused\]$/,
-  'delete-for-pod': /\nkubectl deletes Pod job-a\. \| .*feed, which was Pending.*\[done\]$/,
+  'delete-for-pod': /\nPod job-a is gone, and will not come back\. \| .*feed, which was Pending.*\[done\]$/,
   'scale-for-pod': /from 3 to 2, and 2 Pods are running\. \| .*feed, which was Pending.*\[done\]$/,
   'uncordon-for-pod': /\nkubectl uncordons Node node-2\. \| .*feed, which was Pending.*\[done\]$/,
   'untaint-for-pod': /\nkubectl changes Node node-2\. \| .*feed, which was Pending.*\[done\]$/,

@@ -174,6 +174,21 @@ function reactionSteps(
     .map((step) => ({ ...step, root: action.id }));
 }
 
+function storyWithoutWrites(
+  episode: Episode,
+  command: Command | undefined,
+  forms: readonly ReplayStep[],
+  t: Translate,
+): readonly ReplayStep[] {
+  const { trace, action, untilUs } = episode;
+  const steps = forms.length > 0 ? withFormSteps(trace, [], forms) : plainSteps(trace, action, untilUs, t);
+  const last = steps.at(-1) as ReplayStep;
+  const reactions = reactionSteps(episode, last, t);
+  if (reactions.length > 0) return [...withForms(trace, steps, t), ...reactions];
+  const ending = command ? endingOfCommand(command) : { ending: 'done' as const };
+  return withForms(trace, steps.with(-1, { ...last, ...ending }), t);
+}
+
 /** Writes become motions, and every other exchange gets the picture of its kind. */
 export function actionStory(trace: TraceWindow, note: NoteEvent, t: Translate): readonly ReplayStep[] {
   const action = originOf(trace, note);
@@ -186,14 +201,7 @@ export function actionStory(trace: TraceWindow, note: NoteEvent, t: Translate): 
   const hasWrites = episode.writes.some(({ isOwn }) => isOwn);
   // The dashboard and a real controller write under their own names.
   const motions = hasWrites || (!typed && command) ? withReasons(episode, selectMotions(episode)) : [];
-  if (motions.length === 0) {
-    const steps =
-      forms.length > 0 ? withFormSteps(trace, [], forms) : plainSteps(trace, action, episode.untilUs, t);
-    const reactions = reactionSteps(episode, steps.at(-1) as ReplayStep, t);
-    if (reactions.length > 0) return [...withForms(trace, steps, t), ...reactions];
-    const ending = command ? endingOfCommand(command) : { ending: 'done' as const };
-    return withForms(trace, steps.with(-1, { ...(steps.at(-1) as ReplayStep), ...ending }), t);
-  }
+  if (motions.length === 0) return storyWithoutWrites(episode, command, forms, t);
   const { closing, last } = endingOf(episode, motions);
   const staged = stepsOf(episode, [...motions, ...closing], t).map((step) =>
     withNodeWork(withKubeletReason(step, trace, t), trace, t),

@@ -17,7 +17,7 @@ import { reviewPicture } from './review/review.ts';
 import { watchPicture } from './watch/watch.ts';
 import { aggregatedPicture } from './stream/aggregated.ts';
 import { proxyPicture, tunnelPicture } from './stream/forward.ts';
-import { networkPicture } from './stream/network.ts';
+import { networkPicture, withNodeRequest } from './stream/network.ts';
 import { execPicture, logPicture, portForwardPicture } from './stream/stream.ts';
 
 const DRAWING_IN_SECONDS = 3;
@@ -41,7 +41,10 @@ const PICTURES: Readonly<Record<ExchangeKind, Picture>> = {
   unanswered: unansweredPicture,
   unchanged: unchangedPicture,
   'dry-run': unstoredPicture,
-  local: localPicture,
+  local(exchange, command, t) {
+    const sent = withNodeRequest(exchange, command);
+    return sent ? networkPicture(sent, command, t) : localPicture(exchange, command, t);
+  },
 };
 
 function drawnStepOf(

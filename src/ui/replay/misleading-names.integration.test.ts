@@ -179,9 +179,9 @@ test('a Deployment named ingress-x is no Ingress controller', () => {
 });
 
 test.each([
-  ['kubectl delete pod eviction-demo', 'outcome.deleted'],
+  ['kubectl delete pod eviction-demo', 'outcome.unowned'],
   ['kubectl apply -f claimless.yaml', 'outcome.unschedulable'],
-  ['kubectl apply -f crashing.yaml', 'outcome.cause.restart'],
+  ['kubectl apply -f crashing.yaml', 'outcome.loop'],
   ['kubectl apply -f impostor.yaml', 'outcome.unready'],
   [
     `kubectl exec box -- sh -c 'echo "error: none" >&2; exit 1'; kubectl run own --image=nginx:1.27`,

@@ -67,8 +67,8 @@ test('two Services of the same Pods count each Pod once', () => {
   expect(words).not.toContain('|4 Pods|');
 });
 
-test('a deletion counts the dependents', () => {
-  expect(wordsOf('kubectl delete deployment web')).toContain('the cluster removes 3 dependents');
+test('a deletion counts the Pods that go with it', () => {
+  expect(wordsOf('kubectl delete deployment web')).toContain('2 Pods are deleted too');
 });
 
 test('a Pod that is not Ready has no status "False"', () => {

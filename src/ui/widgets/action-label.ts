@@ -63,6 +63,7 @@ export function entryLabel({ action, atUs }: JournalEntry, trace: TraceWindow, t
   const healed = action.kind === 'heal' && trace.faultsAt(atUs - 1).find(({ id }) => id === action.fault);
   if (!healed) return actionLabel(action, t, (part) => part);
   const { fault } = healed;
+  if (fault.kind === 'stop' || fault.kind === 'crash') return t('fault.healed.stop', { part: fault.part });
   return fault.kind === 'power-off'
     ? t('fault.healed.power-off', { part: fault.machine })
     : t('fault.healed', { fault: t.say(describeFault(fault, (part) => part)) });

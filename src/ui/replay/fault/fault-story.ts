@@ -96,13 +96,17 @@ function clusterShots(incident: Incident, t: Translate): readonly Shot[] {
   const app = followedAppOf(incident, last, waited);
   const closing = closingShot(incident, last, app, middle, t);
   const { service } = closing.picture as View;
-  return [openingOf(incident, t), ...middle, closing].map((shot): Shot => {
-    // Nothing fails over when what was stopped is back.
-    const chapter = isRepair && shot.chapter === 'takeover' ? 'recovery' : shot.chapter;
-    if ('subjects' in shot.picture) return { ...shot, chapter };
-    const shared = { app, service, featured: { keys: waited }, meters: metersAt(shot.atUs) };
-    return { ...shot, chapter, picture: { ...shot.picture, ...shared } };
-  });
+  // An Outcome about the Pods that have waited says by itself that they run.
+  const repeated = shotAbout([closing], 'caught-up') && shotAbout(middle, 'resumed');
+  return [openingOf(incident, t), ...middle.filter((shot) => shot !== repeated), closing].map(
+    (shot): Shot => {
+      // Nothing fails over when what was stopped is back.
+      const chapter = isRepair && shot.chapter === 'takeover' ? 'recovery' : shot.chapter;
+      if ('subjects' in shot.picture) return { ...shot, chapter };
+      const shared = { app, service, featured: { keys: waited }, meters: metersAt(shot.atUs) };
+      return { ...shot, chapter, picture: { ...shot.picture, ...shared } };
+    },
+  );
 }
 
 /** A single fault on a worker has steps about the inside of its node. */

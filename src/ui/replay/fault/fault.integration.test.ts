@@ -28,7 +28,7 @@ type Row = readonly [line: string, steps: RegExp, ...texts: readonly string[]];
 const STANDARD: readonly Row[] = [
   ['stop kube-scheduler', /^stop schedule.fails running$/, 'stopped', 'Pending'],
   ['kubectl run late --image=nginx:1.27', /./],
-  ['heal', /^start (observed )?lease-won late-bind resumed caught-up$/, 'held by', 'late'],
+  ['heal', /^start (observed )?lease-won late-bind caught-up$/, 'held by', 'late'],
   ['crash etcd-2', /^crash timeout elected quorum failover.end$/, '2 of 3, needs 2'],
   ['stop etcd-1', /^stop no-quorum running$/, 'requests fail', '1 of 3, needs 2', 'vote?', '3 of 3 Ready'],
   ['heal', /^repairs elected rejoined observed lease-won recovered.end$/],

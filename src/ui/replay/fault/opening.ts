@@ -19,7 +19,7 @@ import { Health } from './health.ts';
 import { type Incident, isInPlane } from './incident.ts';
 import { machineChangeOf } from '../../cluster-model/objects/machines.ts';
 import { cardOf, nodeOf, partsWith, podKeyOf, roleOf, shortNameOf } from './roles.ts';
-import { caption, type Params } from './texts.ts';
+import { caption, type Named, type Params } from './texts.ts';
 import { ELECTED, type Gauge, leaseRecord, type Shot, TIERS, type View } from './view.ts';
 
 type Repair = 'start' | 'resume' | 'speed' | 'reconnect' | 'link' | 'power-on' | 'disk-free' | 'clock-right';
@@ -106,14 +106,37 @@ export function noteOf(incident: Incident, t: Translate): Note {
   return { text, tone, icon: tone !== 'bad' ? 'warning' : incident.link ? 'cut' : 'fault' };
 }
 
+/** Several faults at once. They are named if they stop or start all replicas of one component. */
+function jointCaptionOf(incident: Incident, t: Translate): Caption {
+  const { trace, action, fault, isRepair, parts, role, count } = incident;
+  const replicas = partsWith(trace, role);
+  const stopped = trace
+    .faultsAt(action.atUs - Number(isRepair))
+    .flatMap((one) => (one.fault.kind === 'stop' ? one.fault.part : []));
+  const isWhole =
+    count === replicas.length && replicas.every((part) => parts.includes(part) && stopped.includes(part));
+  const n = faultCountOf(incident);
+  if (!isWhole || !isInPlane(incident) || !('part' in fault)) {
+    const several = isRepair ? 'repairs' : 'faults';
+    return caption(several, several, { n });
+  }
+  const whole = isRepair ? 'start-all' : 'stop-all';
+  const name = role === 'etcd' ? role : shortNameOf(fault.part);
+  return caption(whole, whole, {
+    n,
+    name: fact(name, observed(action)),
+    job: phrasing(t(`replay.fault.${role}.job`)),
+  });
+}
+
+const repairWhyOf = (repair: Repair, { nodes }: Incident): Named<'why'> =>
+  repair === 'power-on' && nodes.length === 0 ? 'power-on.plane' : repair;
+
 function captionOf(incident: Incident, t: Translate): Caption {
   const { fault, isRepair, count, link, role, nodes } = incident;
   const [{ repair }, params] = [KINDS[fault.kind], variablesOf(incident, t)];
-  const several = isRepair ? 'repairs' : 'faults';
-  if (count > 1) return caption(several, several, { n: faultCountOf(incident) });
-  if (isRepair && repair === 'power-on' && nodes.length === 0)
-    return caption(repair, 'power-on.plane', params);
-  if (isRepair && repair) return caption(repair, repair, params);
+  if (count > 1) return jointCaptionOf(incident, t);
+  if (isRepair && repair) return caption(repair, repairWhyOf(repair, incident), params);
   if (fault.kind === 'isolate' && link) return caption('off-network', 'off-network', params);
   if ('machine' in fault && fault.kind !== 'clock-skew' && nodes.length === 0)
     return caption(fault.kind, `${fault.kind}.plane`, params);

@@ -21,6 +21,8 @@ export interface Served extends Caption {
   readonly flows: readonly Flow[];
 }
 
+const NO_TRAFFIC: Pick<Served, 'service' | 'flows'> = { service: undefined, flows: [] };
+
 /** One request to a ready endpoint on each node: a real one, or else one that would still arrive. */
 function trafficOf(
   incident: Incident,
@@ -36,7 +38,7 @@ function trafficOf(
   const record = trace.objectAt(`services/${app.namespace}/${slice?.name}`, us)?.object as
     | Service
     | undefined;
-  if (slice === undefined || record === undefined) return { service: undefined, flows: [] };
+  if (slice === undefined || record === undefined) return NO_TRAFFIC;
   const endpoints = running.filter(({ key }) => slice.ready.includes(key));
   const requests = userRequestsOf(incident, us).filter(({ key }) => slice.ready.includes(key));
   // A NetworkPolicy may drop the request, so nothing is predicted beside one.
@@ -57,7 +59,7 @@ function trafficOf(
     })
     .map(({ key, ...flow }): Flow => ({ ...flow, stops: [SERVICE, podId(key)], fate: 'confirmed' }));
   const [first] = flows;
-  if (first === undefined) return { service: undefined, flows };
+  if (first === undefined) return NO_TRAFFIC;
   const verb = t(requests.length > 0 ? 'replay.fault.request' : 'replay.fault.send.would');
   const isExternal = requests.length > 0 || /^(?:NodePort|LoadBalancer)$/.test(record.spec?.type ?? '');
   return {
@@ -78,7 +80,9 @@ export function servedOf(
     ({ evidence }) => evidence,
   );
   if (first === undefined) return undefined;
-  const { service, flows } = trafficOf(incident, impact, app, t);
+  // Nobody expects requests to pass the scheduler or the controllers.
+  const isInDoubt = need === 'api' || need === 'store';
+  const { service, flows } = isInDoubt ? trafficOf(incident, impact, app, t) : NO_TRAFFIC;
   const variables = {
     app: fact(app.name, allOf(first, ...others)),
     n: countOf([first, ...others]),

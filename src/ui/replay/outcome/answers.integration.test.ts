@@ -62,7 +62,24 @@ test.each<[name: string, before: readonly string[], line: string, words: readonl
     'kubectl taint nodes --all a=b:NoExecute',
     ['3 Pods are evicted, and 3 Pods find no node'],
   ],
-  ['a Deployment ignores a Pod with its label', [SHOP], `${WEB} -l app=shop`, ['shop does not adopt Pod web']],
+  [
+    'a killed process is followed to the restart of its container',
+    [SHOP],
+    'kubectl exec deploy/shop -- kill 1',
+    ['main process exits', 'starts a new container in the same Pod', '|restarts: 1|'],
+  ],
+  [
+    'a request from a node reaches a Pod while the API is down',
+    [SHOP, 'kubectl expose deploy shop --port=80 --cluster-ip=10.96.0.50', 'stop kube-apiserver/cp-1'],
+    'ssh node-1 curl -s 10.96.0.50',
+    ['ClusterIP, and one Pod answers it', '|200|'],
+  ],
+  [
+    'a Deployment ignores a Pod with its label',
+    [SHOP],
+    `${WEB} -l app=shop`,
+    ['shop does not adopt Pod web'],
+  ],
 ])('%s', (_name, before, line, words) => {
   const story = storyWordsOf(harnessAfter(before), line, {});
   for (const expected of words) expect(story).toMatch(expected);

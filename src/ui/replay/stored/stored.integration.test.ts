@@ -246,7 +246,7 @@ const CASES: readonly Case[] = [
   ],
   [
     'kubectl taint node --all example.com/reserved-for-a-long-running-batch-job=true:NoSchedule',
-    'taints closed',
+    'taints closedSeveral',
     /reserved/,
     /Also changed: Node/,
   ],

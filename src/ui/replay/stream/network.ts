@@ -1,4 +1,4 @@
-/** A connection from the terminal to a node or a load balancer. It never passes the control plane. */
+/** A connection from the terminal to a node or a load balancer, or from a shell on a node. It never passes the control plane. */
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Service } from '../../../kube/types/service.ts';
@@ -45,6 +45,8 @@ interface Connection {
   readonly node: string;
   readonly service: KeyedObject<Service> | undefined;
   readonly isBalanced: boolean;
+  /** The address is the Service's ClusterIP, which only a shell on a node can reach. */
+  readonly isInternal: boolean;
   /** The Pod that answered, and a proxy before it, such as an Ingress controller. */
   readonly pod: Pod | undefined;
   readonly key: string;
@@ -65,7 +67,7 @@ const balancerOf = ({ status }: Service): string | undefined => status?.loadBala
 /** The hops of the first connection, up to its response. */
 function journeyOf({ hops: [first] }: Exchange, { trace }: Command): readonly HopEvent[] {
   const all = first ? hopsAfter(trace, first).toSorted((a, b) => a.id - b.id) : [];
-  const end = all.findIndex((hop) => hop.to === CLIENTS && !isHandshake(hop));
+  const end = all.findIndex((hop) => hop.to === first?.from && !isHandshake(hop));
   return end < 0 ? all : all.slice(0, end + 1);
 }
 
@@ -73,7 +75,7 @@ function entranceOf(
   first: HopEvent | undefined,
   { run }: Exchange,
   cluster: Snapshot,
-): Pick<Connection, 'address' | 'service' | 'isBalanced'> {
+): Pick<Connection, 'address' | 'service' | 'isBalanced' | 'isInternal'> {
   const typed = resultsOf(run, 'network').map(({ host }) => host);
   const sent = (first && tracedConnectionOf(cluster.trace, first).destination) || (typed[0] ?? '');
   const [host, port] = sent.split(':');
@@ -81,11 +83,19 @@ function entranceOf(
   const balanced = services.find(({ object }) =>
     [host, ...typed].some((ip) => ip !== undefined && ip === balancerOf(object)),
   );
-  if (balanced) return { address: balancerOf(balanced.object) ?? sent, service: balanced, isBalanced: true };
+  if (balanced)
+    return {
+      address: balancerOf(balanced.object) ?? sent,
+      service: balanced,
+      isBalanced: true,
+      isInternal: false,
+    };
+  const internal =
+    first && first.from !== CLIENTS && services.find(({ object }) => object.spec.clusterIP === host);
   const service = services.find(({ object: { spec } }) =>
     spec.ports?.some(({ nodePort }) => String(nodePort) === port),
   );
-  return { address: sent, service, isBalanced: false };
+  return { address: sent, service: internal || service, isBalanced: false, isInternal: Boolean(internal) };
 }
 
 /** The rule that an Ingress controller reports for the request. After a later request, it is one that leads to the Pod. */
@@ -110,16 +120,17 @@ function ruleOf(
 }
 
 function replyOf(hops: readonly HopEvent[]): Pick<Connection, 'status' | 'isRefused'> {
-  const reply = hops.findLast(({ to }) => to === CLIENTS)?.verb ?? '';
+  const reply = hops.findLast(({ to }) => to === hops[0]?.from)?.verb ?? '';
   const status = /^\d{3}$/.test(reply) ? reply : '';
   return { status, isRefused: ![status, 'SYN-ACK'].includes(reply) };
 }
 
 /** To the entry, a proxy, the last node's kernel and the Pod. `received` are the requests that reached a program. */
 function sectionsOf(hops: readonly HopEvent[], received: readonly HopEvent[]): readonly Section[] {
+  const client = hops[0]?.from;
   const outer = {
-    request: observedAll(hops.filter(({ from }) => from === CLIENTS)),
-    response: observedAll([hops.findLast(({ to }) => to === CLIENTS)]),
+    request: observedAll(hops.filter(({ from }) => from === client)),
+    response: observedAll([hops.findLast(({ to }) => to === client)]),
   };
   const first = received[0];
   const last = received.at(-1);
@@ -170,11 +181,13 @@ function connectionOf(exchange: Exchange, command: Command): Connection {
 }
 
 function outsideOf(
-  { address, entry, service, isBalanced, proxy, cluster }: Connection,
+  { address, entry, service, isBalanced, isInternal, proxy, cluster }: Connection,
   t: Translate,
 ): readonly Station[] {
   if (entry === '') return [];
-  const place = service ? t('replay.stream.nodePort', { node: entry }) : entry;
+  const place = service
+    ? t(`replay.stream.${isInternal ? 'clusterIp' : 'nodePort'}`, { node: entry })
+    : entry;
   const note = isBalanced ? t('replay.stream.balancer') : place;
   const labels = cluster.get(proxy ?? '')?.metadata.labels;
   const name = labels?.['app.kubernetes.io/name'] ?? labels?.['app'] ?? proxy?.split('/').at(-1) ?? '';
@@ -204,6 +217,7 @@ function captionOf({
   proxy,
   service,
   isBalanced,
+  isInternal,
   isRefused,
   entry,
   rule,
@@ -216,6 +230,7 @@ function captionOf({
   if (proxy) return rule ? ['stream.ingress', 'stream.ingress'] : ['stream.viaProxy', 'stream.viaProxy'];
   if (isController && Number(status) >= 400) return ['stream.noRule', 'stream.noRule'];
   if (!service) return ['stream.direct', 'stream.direct'];
+  if (isInternal) return ['stream.clusterIp', 'stream.clusterIp'];
   return [isBalanced ? 'stream.balanced' : 'stream.nodePort', 'stream.nodePort'];
 }
 
@@ -257,6 +272,20 @@ function contentOf(
       ? podBox(pod, cluster, scale, { width, height, grow: 1 })
       : emptyBlock(DEAD_END, t('replay.stream.noPod'), scale, { width, height, grow: 1 }),
   );
+}
+
+/** The exchange with its request, if a program in a shell on a node has sent one that a Pod has received. */
+export function withNodeRequest(exchange: Exchange, command: Command): Exchange | undefined {
+  const { trace, action, exchanges } = command;
+  const hops = trace
+    .effectsOf(action.id)
+    .filter((event) => event.kind === 'hop')
+    .filter(
+      ({ from, to, verb }) => from.startsWith('ssh/') && to.startsWith('kernel/') && HTTP_METHOD.test(verb),
+    );
+  if (hops.length === 0 || exchanges.length > 1) return undefined;
+  const own = { ...exchange, hops };
+  return connectionOf(own, command).pod && own;
 }
 
 export const networkPicture: Picture = (exchange, command, t) => {

@@ -98,10 +98,10 @@ test.each([
 test('a main process that is killed is shown as exited', () => {
   const action = perform(harness, 'kubectl exec deploy/web -- kill 1');
   perform(harness, 'sleep 2');
-  const last =
-    actionStory(harness.trace, action, translatorFor('en')).findLast(isDrawnStep) ?? expect.unreachable();
-  expect(last.what.code).toBe('replay.stream.stopped.what');
-  expect(textsOf(drawingFrameOf(last.draw, AREAS.wide, true))).toContain('exited');
+  const exit =
+    actionStory(harness.trace, action, translatorFor('en')).filter(isDrawnStep)[1] ?? expect.unreachable();
+  expect(exit.what.code).toBe('replay.stream.stopped.what');
+  expect(textsOf(drawingFrameOf(exit.draw, AREAS.wide, true))).toContain('exited');
 });
 
 test('a request ends before a kubelet that is stopped', () => {

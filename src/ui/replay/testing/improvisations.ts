@@ -114,6 +114,17 @@ const NO_QUORUM = [API, NODE_PORT, 'stop etcd-1', 'stop etcd-2'];
 
 export const IMPROVISATIONS = {
   'api-down': { preset: 'ha', moves: [STRAY, API, NODE_PORT, ...API_DOWN] },
+  'api-down-at-once': {
+    preset: 'ha',
+    moves: [
+      API,
+      {
+        kind: 'faults',
+        begin: [1, 2, 3].map((n) => ({ kind: 'stop', part: `kube-apiserver/cp-${n}` })),
+        heal: [],
+      },
+    ],
+  },
   'api-down-unexposed': { moves: [STRAY, API, 'stop kube-apiserver'] },
   'api-down-in-traffic': { moves: [API, NODE_PORT, traffic(5), 'stop kube-apiserver'] },
   'api-back': { moves: [API, NODE_PORT, 'stop kube-apiserver', 'heal'] },

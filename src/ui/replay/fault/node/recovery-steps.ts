@@ -88,7 +88,7 @@ function podSteps(site: Site): readonly Step[] {
           script.step(
             name,
             ['recovery', atUs],
-            { calls, records: [leaseKeyOf(site.node), ...keysOf(pods)], written },
+            { calls, records: [nodeKeyOf(site.node), leaseKeyOf(site.node), ...keysOf(pods)], written },
             verdict,
             params,
           ),
