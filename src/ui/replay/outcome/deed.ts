@@ -8,6 +8,7 @@ import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { stampedFields } from '../../story/motions/write.ts';
+import { revisionsOf } from '../../story/writes/rollback.ts';
 import type { Named } from '../parts/texts.ts';
 import type { Fact } from './facts.ts';
 import {
@@ -22,6 +23,7 @@ import {
   uidOf,
   variablesOf,
 } from './result.ts';
+import { rollbackOf } from './revisions.ts';
 
 const VALUE_LETTERS_MAX = 28;
 const RESULTS = ['ready', 'running', 'empty', 'complete', 'exited', 'serving', 'bound'] as const;
@@ -60,6 +62,8 @@ export function deedOf(result: Result): Deed {
   if (replaced.length > 0 && replaced.length === created.length && own.length === 2 * created.length)
     return ['outcome.recreate', variablesOf(created, result)];
   if (other || write.effect !== 'update') return ['outcome.change', variables];
+  const reused = rollbackOf(result);
+  if (reused) return ['outcome.rollback', { ...variables, ...revisionsOf(reused, result.cluster) }];
   // A loop may write the same record several times.
   const last = writes.findLast((one) => one.isOwn && isSame(one, write)) ?? write;
   const [what, change] = changeOf({ ...last, before: write.before }, result);

@@ -160,6 +160,7 @@ function captionOf(outcome: Conclusion): Caption {
   const client = clientOf(outcome);
   if (what === 'outcome.pending' && awaitsConsumer(outcome))
     return caption('outcome.unconsumed', 'outcome.unconsumed', variables);
+  if (what === 'outcome.rollback') return caption(what, what, { ...variables, client });
   if (path.isRolling) {
     const pods = distinct(writes.filter(isPod)).map((pod) => finalEvidenceOf(pod, outcome));
     const result = fact(t('replay.outcome.result.rolling'), { kind: 'all', of: pods });

@@ -1,7 +1,10 @@
 /** The ReplicaSets of a rollout: which are old, and how their replicas change. */
 import { observedAll } from '../../../protocol/evidence.ts';
+import { changesTemplate } from '../../story/motions/write-caption.ts';
 import { imageOf, isOutdated, plain, revisionLabelOf, specOf } from '../../story/poses/fields.ts';
+import { isRenumbered, reusedSetOf } from '../../story/writes/rollback.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { titleOf } from '../parts/title.ts';
 import { type Entry, type Slot, unwrittenEntry } from './entry.ts';
 import { distinct, isCrowded, isPod, latestOf, type Result, uidOf } from './result.ts';
@@ -45,14 +48,26 @@ function untouchedOf(sets: readonly Entry[], owner: Entry, pods: readonly Entry[
     .map((one) => ({ ...unwrittenEntry(one, [plain('replicas', replicasOf(one.object))], result), owner }));
 }
 
+/** The ReplicaSet that the command's only template change has rolled back to. */
+export function rollbackOf({ writes, cluster }: Result): KeyedObject | undefined {
+  const [change, other] = writes.filter((write) => write.isOwn && changesTemplate(write));
+  const reused = change && !other ? reusedSetOf(change, cluster) : undefined;
+  return reused && isRenumbered(reused, cluster) ? reused : undefined;
+}
+
 /** Their names differ only in a hash, so an image or else a revision tells them apart. */
-function named(sets: readonly Entry[], { cluster, t }: Result): readonly Entry[] {
+function named(sets: readonly Entry[], result: Result): readonly Entry[] {
+  const { cluster, t } = result;
+  const reused = rollbackOf(result);
+  const isRollback = sets.some(({ key }) => key === reused?.key);
+  const outdated = isRollback ? 'replacedSet' : 'oldSet';
+  const current = isRollback ? 'reusedSet' : 'newSet';
   const isByImage = new Set(sets.map(({ object }) => imageOf(object))).size === sets.length;
   return sets.map((one) => {
     const latest = latestOf(one, cluster) ?? one.object;
     return {
       ...one,
-      kind: t(`replay.outcome.${isOutdated(latest, cluster) ? 'oldSet' : 'newSet'}`),
+      kind: t(`replay.outcome.${isOutdated(latest, cluster) ? outdated : current}`),
       title: (isByImage ? imageOf(latest) : revisionLabelOf(latest, cluster, t)) ?? titleOf(latest),
       fields: one.fields.filter(({ name, tone }) => !isByImage || name !== 'image' || tone !== undefined),
     };

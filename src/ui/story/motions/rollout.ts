@@ -18,6 +18,7 @@ import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Limits, StackedPod } from '../../shapes/poses/pose.ts';
 import type { Writes } from '../writes/causal-groups.ts';
+import { isRenumbered, reusedSetOf, revisionsOf } from '../writes/rollback.ts';
 import { isRestart, isUnschedulable } from '../../cluster-model/objects/effect.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
@@ -45,6 +46,12 @@ interface Round {
   readonly turn: Turn;
   readonly writes: [Write, ...Write[]];
 }
+
+/**
+ * `age` calls Pods old or new. A rollback makes the old ones current again, so `version` never does,
+ * and `image` only if the images are the same.
+ */
+type Naming = 'age' | 'image' | 'version';
 
 const SINGLE_ROUNDS_MAX = 5;
 const VERSION_LETTERS_MAX = 20;
@@ -112,8 +119,7 @@ export function stackOf(
   pods: readonly Pod[],
   cluster: Snapshot,
   t: Translate,
-  /** Pods are named by their image alone, because a rollback makes the old ones current again. */
-  isPlain = false,
+  naming: Naming,
 ): readonly StackedPod[] {
   const isSameImage = cluster
     .dependentsOf(deployment)
@@ -125,18 +131,17 @@ export function stackOf(
     if (text && text.length <= VERSION_LETTERS_MAX) return text;
     return isSameImage || field ? revisionLabelOf(pod, cluster, t) : imageOf(pod);
   };
+  const labelOf = (pod: Pod, state: StackedPod['state'], isOld: boolean): string => {
+    if (state === 'failing') return statusTextOf(pod);
+    if (isFirst || (naming === 'image' && !isSameImage && state === 'ready')) return `Pod ${imageOf(pod)}`;
+    const image = versionOf(pod) ?? '';
+    if (!isOld && state !== 'ready') return t('stage.pod.starting', { image });
+    return naming === 'version' ? `Pod ${image}` : t(`stage.pod.${isOld ? 'old' : 'new'}`, { image });
+  };
   const stacked = (pod: Pod): StackedPod => {
     const state = isUnschedulable(pod) ? 'failing' : podStateOf(pod);
     const isOld = isOutdated(pod, cluster);
-    const label =
-      state === 'failing'
-        ? statusTextOf(pod)
-        : isFirst || (isPlain && !isSameImage && state === 'ready')
-          ? `Pod ${imageOf(pod)}`
-          : t(`stage.pod.${isOld ? 'old' : state === 'ready' ? 'new' : 'starting'}`, {
-              image: versionOf(pod) ?? '',
-            });
-    return { ...citePod(pod), state, isOutdated: isOld, label };
+    return { ...citePod(pod), state, isOutdated: isOld, label: labelOf(pod, state, isOld) };
   };
   const orderOf = (pod: StackedPod) => 2 * Number(pod.state !== 'ready') + Number(!pod.isOutdated);
   return pods.map(stacked).toSorted((a, b) => orderOf(a) - orderOf(b));
@@ -147,6 +152,7 @@ function historyOf(
   rounds: readonly Round[],
   cluster: Snapshot,
   t: Translate,
+  naming: Naming,
 ): Limits['history'] {
   const pods = new Map(cluster.podsOf(deployment).map((pod) => [pod.metadata.uid, pod as Pod | undefined]));
   const stack = () =>
@@ -155,6 +161,7 @@ function historyOf(
       [...pods.values()].flatMap((pod) => (pod && isPodActive(pod) ? pod : [])),
       cluster,
       t,
+      naming,
     );
   const history = [stack()];
   for (const { writes } of rounds.toReversed()) {
@@ -192,9 +199,18 @@ export function limitsOf(
   };
 }
 
-function growthOf({ key, before }: Write, change: Write, { trace }: Snapshot): What {
+function growthOf({ before }: Write, isRollback: boolean): What {
   if (before === undefined) return 'rollout.new';
-  return trace.objectAt(key, change.request.atUs) ? 'rollout.back' : 'rollout.up';
+  return isRollback ? 'rollback.up' : 'rollout.up';
+}
+
+function explanationOf(name: Turn | 'done' | 'more', deployment: Deployment, cluster: Snapshot): Why {
+  if (!isRollingUpdate(deployment)) return 'rollout.recreate';
+  const pods = cluster.podsOf(deployment);
+  const seemsOverLimit =
+    pods.length > replicasOf(deployment) + maxSurge(deployment) &&
+    pods.some(({ metadata }) => metadata.deletionTimestamp);
+  return name === 'up' && seemsOverLimit ? 'rollout.terminating' : `rollout.${name}`;
 }
 
 /** A new replica count is first applied to the ReplicaSet that has the Pods, whichever template it has. */
@@ -202,14 +218,13 @@ function wordingOf(
   name: Turn | 'done' | 'more',
   why: Why,
   first: Write,
-  change: Write,
+  isRollback: boolean,
   cluster: Snapshot,
 ): readonly [What, Why] {
   if (name !== 'up' && name !== 'down') return [`rollout.${name}`, why];
   const isOld = isOutdated(first.object, cluster);
-  if (name === 'up')
-    return isOld ? ['rollout.oldUp', 'rollout.resize'] : [growthOf(first, change, cluster), why];
-  return isOld ? ['rollout.down', why] : ['rollout.newDown', 'rollout.resize'];
+  if (name === 'up') return isOld ? ['rollout.oldUp', 'rollout.resize'] : [growthOf(first, isRollback), why];
+  return isOld ? [isRollback ? 'rollback.down' : 'rollout.down', why] : ['rollout.newDown', 'rollout.resize'];
 }
 
 const statusOf = ({ object }: Write): string => statusTextOf(object);
@@ -266,20 +281,20 @@ function show(change: Write, rounds: readonly Round[], from: number, cluster: Sn
   );
   const [last = first] = lastWritesOf(writes);
   const value = fact(scalings.length > 0 ? sizeOf(last.after) : statusOf(last), versionAfter(last));
-  const params = { n: objectCountOf(writes), actor, value };
-  const isDone = cluster
-    .podsOf(deployment)
-    .filter(isPodActive)
-    .every((pod) => !isOutdated(pod, cluster) && podStateOf(pod) === 'ready');
+  const reused = reusedSetOf(change, cluster);
+  const params = { n: objectCountOf(writes), actor, value, ...(reused && revisionsOf(reused, cluster)) };
+  const active = cluster.podsOf(deployment).filter(isPodActive);
+  const isDone =
+    active.length >= replicasOf(deployment) &&
+    active.every((pod) => !isOutdated(pod, cluster) && podStateOf(pod) === 'ready');
   const name = shown.length > 1 ? (isDone ? 'done' : 'more') : turn;
-
-  const why =
-    isRollingUpdate(deployment) || isDone
-      ? (`rollout.${isDone ? 'done' : name}` as const)
-      : 'rollout.recreate';
+  const done = reused ? 'rollback.done' : 'rollout.done';
+  const usual = isDone ? done : explanationOf(name, deployment, cluster);
+  const why = reused && from === 0 && isRenumbered(reused, cluster) ? 'rollback.renumber' : usual;
+  const history = historyOf(deployment, rounds, cluster, t, reused ? 'version' : 'age');
   return {
     chapter: 'rollout',
-    ...caption(...wordingOf(name, why, first, change, cluster), params),
+    ...caption(...wordingOf(name, why, first, reused !== undefined, cluster), params),
     ...(name === turn && podCaptionOf(writes, cluster, t)),
     subjects: keysOf(writes),
     sources: sets.map(({ key }) => key),
@@ -288,7 +303,7 @@ function show(change: Write, rounds: readonly Round[], from: number, cluster: Sn
     aspect: 'template',
     controllers: {
       ...opens.controllers,
-      inside: limitsOf(deployment, historyOf(deployment, rounds, cluster, t), cluster, t),
+      inside: limitsOf(deployment, history, cluster, t),
     },
   };
 }

@@ -34,6 +34,7 @@ import {
 import { isSentByHelm } from './terminal.ts';
 import { waitingClaimsOf } from './waiting-claims.ts';
 import { isHook } from '../writes/hooks.ts';
+import { reusedSetOf, revisionsOf } from '../writes/rollback.ts';
 import { citedNameOf, lastWritesOf, objectCountOf, versionAfter, versionsAround } from './write-facts.ts';
 import { accountOf, isAbandoned, keysOf, placeOf, verbOf } from './sender.ts';
 import { programOf } from './terminal.ts';
@@ -218,6 +219,8 @@ function updateWording(writes: Writes, fields: readonly Field[], cluster: Snapsh
   const [[write], [field]] = [writes, fields];
   const chapter = write.isOwn ? 'store' : 'reconcile';
   if (field === undefined) return [chapter, 'update.many', 'update'];
+  const reused = keysOf(writes).length === 1 ? reusedSetOf(write, cluster) : undefined;
+  if (reused) return [chapter, 'rollback', 'rollback', revisionsOf(reused, cluster)];
   if (!areAlike(writes)) return [chapter, 'update.many', mixedReason(writes)];
   if (issuesToken(write)) return [chapter, 'update.token', 'update.token'];
   if (field.name === 'unschedulable') return cordonWording(chapter, field);

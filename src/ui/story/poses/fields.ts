@@ -288,7 +288,7 @@ export const usualFields = (object: KubeObject, cluster: Snapshot, t: Translate,
     .filter((field) => field !== undefined)
     .slice(0, max);
 
-const templateOf = memoizeByIdentity((owner: KubeObject): string =>
+export const templateOf = memoizeByIdentity((owner: KubeObject): string =>
   [...leavesOf(specOf(owner).template)]
     .map(String)
     .filter((leaf) => !leaf.includes('pod-template-hash'))

@@ -60,7 +60,7 @@ export function columnsOf(reading: Reading, deployment: Deployment, fromUs: numb
       firstAtUs: atUs,
       keys: [...counted.keys()],
       image: (own[0] && imageOf(own[0])) ?? '',
-      pods: stackOf(deployment, own, cluster, t, true).map((pod) =>
+      pods: stackOf(deployment, own, cluster, t, 'image').map((pod) =>
         pod.state === 'terminating' ? { ...pod, label: t('form.rollout.stopping') } : pod,
       ),
     };
