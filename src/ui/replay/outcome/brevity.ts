@@ -92,8 +92,8 @@ const OMISSIONS: readonly Omission[] = [
   output,
   furtherFacts,
   podNames,
-  namesOnNodes,
   notes,
+  namesOnNodes,
   dependentNames,
 ];
 

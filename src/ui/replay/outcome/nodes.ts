@@ -283,8 +283,9 @@ function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scal
     agentBox(name, names[0] ?? '', scale.label, isStop && !work && stopMark(stage, outcome, 18)),
   );
   const [indent, drop] = [registry ? PULL_WIDTH : 0, work ? scale.label + 19 : 6];
+  const subjects = [trouble, ...releasedPodsOf(outcome)];
   const isQuiet = (lane: readonly NodePod[]) =>
-    outcome.hasNamelessPods === true && lane.every((one) => !isSame(one, trouble));
+    outcome.hasNamelessPods === true && !lane.some((one) => subjects.some((subject) => isSame(one, subject)));
   const laneBox = (lane: readonly NodePod[], i: number) => {
     const own = (width + 3) / lanes.length - 3;
     const size = { width: own - indent, height: room.height - head.height - drop - 10 };
@@ -330,9 +331,13 @@ function closedNode(
     );
   const uids = new Set(podsOf(stage, outcome).map(uidOf));
   const view = foldedNodeView(cluster, name, (pod) => uids.has(uidOf(pod)), t);
-  const pods = view.pods.map((pod): PodView => (pod.role === 'related' ? { ...pod, role: 'subject' } : pod));
+  const released = releasedPodsOf(outcome);
+  // The headline names a released Pod, so its former siblings must not take its place.
+  const isSubject = ({ key, role }: PodView) =>
+    released.length > 0 ? released.some((one) => one.key === key) : role === 'related';
+  const pods = view.pods.map((pod): PodView => (isSubject(pod) ? { ...pod, role: 'subject' } : pod));
   // The Pods that keep running are the answer.
-  const isAnswer = verdict.isRolloutStuck === true || releasedPodsOf(outcome).length > 0;
+  const isAnswer = verdict.isRolloutStuck === true || released.length > 0;
   const isNamed =
     pods.some(({ role }) => role === 'subject') && (isAnswer || (!verdict.cause && !hasNamelessPods));
   // The other apps stay dots, because their names would be more words to read.

@@ -188,7 +188,7 @@ export function podsOf(stage: Stage | undefined, outcome: Outcome): readonly Nod
     Number(pod.state === 'off') -
     Number(pod.state === 'failing') -
     Number(isSame(pod, outcome.verdict.trouble));
-  const all = distinct([...(stage?.pods ?? []), ...outcome.path.kept, ...releasedPodsOf(outcome)]);
+  const all = distinct([...(stage?.pods ?? []), ...releasedPodsOf(outcome), ...outcome.path.kept]);
   const idOf = (pod: KeyedObject) =>
     all.some((one) => one.key === pod.key && !isSame(one, pod)) ? `${pod.key}:${uidOf(pod)}` : pod.key;
   return all

@@ -28,7 +28,11 @@ export function actingNodeBox(node: NodeView, isFull: boolean, style: NodeStyle)
     pods.filter(({ role, inside }) => role === 'subject' || inside),
     4,
   );
-  const others = pods.filter((pod) => !named.includes(pod));
+  const rest = pods.filter((pod) => !named.includes(pod));
+  const terminating = rest.filter(({ role, state }) => role === 'related' && state === 'terminating');
+  // The Pod that is being replaced is part of the story. Several would take the subjects' room.
+  const leaving = isFull && terminating.length === 1 ? terminating[0] : undefined;
+  const others = rest.filter((pod) => pod !== leaving);
   const title = nodeTitle(name, scale.label + 1);
   const share = named.length > 1 ? (width - 6) / 2 : width;
   const blocks = named.map((pod) =>
@@ -73,6 +77,7 @@ export function actingNodeBox(node: NodeView, isFull: boolean, style: NodeStyle)
         { id: podsId(name), grow: 1, padding: [4, 0], gap: 4 },
         ...rows.children.map((one) => ({ ...one, grow: 1 })),
       ),
+      leaving && podBox(leaving, 'block', scale, cue),
     ),
   );
 }

@@ -46,14 +46,17 @@ export function viewOf(
   cluster: Snapshot,
   t: Translate,
   evidence: Evidence = cluster.evidenceOf(reason.subject),
+  changedPods: readonly string[] = [],
 ): ReasonView {
   const colourOf = ({ subject }: Reason) => {
     const object = cluster.get(subject);
     return object ? cluster.colourOf(object) : INK;
   };
-  const shown = parts.map((part) => withShownPods(part, cluster));
+  const shown = parts.map((part) => withShownPods(part, cluster, changedPods));
   return reasonView(
-    shown.length > 0 ? withDistinctPods(sumOf(reason, shown), shown) : withShownPods(reason, cluster),
+    shown.length > 0
+      ? withDistinctPods(sumOf(reason, shown), shown)
+      : withShownPods(reason, cluster, changedPods),
     evidence,
     colourOf(reason),
     t,
@@ -92,6 +95,7 @@ function withControllerReason(motion: Motion): Motion {
               cluster,
               t,
               observedAll(motion.writes.map(({ request }) => request)),
+              shot.changedPods,
             ),
             isBrief: joint.isBrief,
           },

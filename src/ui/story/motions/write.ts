@@ -12,6 +12,7 @@ import { isListReason } from '../../../protocol/reason.ts';
 import { addsEphemeral } from '../../cluster-model/objects/ephemeral.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Field, Trail } from '../../shapes/poses/pose.ts';
+import { changedPodsOf } from '../poses/endpoints-reason.ts';
 import { containersInside, ephemeralFields } from '../poses/ephemeral.ts';
 import { areMany } from '../poses/records.ts';
 import { type Entry, envEntries, SUMMARIZED, summaryOf } from '../poses/summaries.ts';
@@ -329,6 +330,7 @@ function show(writes: Writes, hasSlots: boolean, cluster: Snapshot, t: Translate
     fields,
     trails,
     aspect: aspectOf(writes),
+    changedPods: changedPodsOf(writes),
     openPod: openPodOf(writes, trails, t),
     ...opens,
     ...(owner && {

@@ -1,8 +1,10 @@
 /** The EndpointSlice controller's cache can be ahead of a step, so its comparison lists the Pods that the step shows. */
+import { groupBy } from '../../../base/collections/group-by.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { isPodReady, isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import type { Endpoint } from '../../../kube/types/service.ts';
 import type { Entry, Reason } from '../../../protocol/reason.ts';
 import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
@@ -26,11 +28,30 @@ export const terminatingCountOf = ({ rule, saw }: Reason): number =>
     ? saw.first.filter(({ value }) => value === TERMINATING).length
     : 0;
 
+/** Of each object, its versions before and after all these writes. */
+const netChangesOf = (writes: readonly Write[]): readonly Pick<Write, 'before' | 'after'>[] =>
+  [...groupBy(writes, ({ key }) => key).values()].map((own) => ({
+    before: own[0]?.before,
+    after: own.at(-1)?.after,
+  }));
+
+const stateOf = ({ addresses, conditions }: Endpoint): string => `${addresses[0]} ${conditions?.ready}`;
+
+/** The names of the Pods whose endpoints these writes add, or whose readiness they change. */
+export const changedPodsOf = (writes: readonly Write[]): readonly string[] =>
+  netChangesOf(writes.filter(({ effect }) => effect === 'endpoints')).flatMap(({ before, after }) => {
+    const known = new Set((before ? endpointsOf(before) : []).map(stateOf));
+    return (after ? endpointsOf(after) : [])
+      .filter((endpoint) => !known.has(stateOf(endpoint)))
+      .flatMap(({ targetRef }) => targetRef?.name ?? []);
+  });
+
 /** Beside a terminating Pod that an earlier write has marked, the news is the address that these writes add. */
 export function withGain(reason: Reason, writes: readonly Write[]): Reason {
   if (reason.rule !== 'endpoints') return reason;
-  const before = writes.flatMap((write) => readyAddressesOf(write.before));
-  const after = writes.flatMap((write) => readyAddressesOf(write.after));
+  const changes = netChangesOf(writes);
+  const before = changes.flatMap((change) => readyAddressesOf(change.before));
+  const after = changes.flatMap((change) => readyAddressesOf(change.after));
   const gained = new Set(after.filter((address) => !before.includes(address))).size;
   const isGain = gained > 0 && before.every((address) => after.includes(address));
   return isGain ? { ...reason, params: { ...reason.params, gained } } : reason;
@@ -61,15 +82,16 @@ export function publishesUnready(service: KubeObject | undefined, cluster: Snaps
     .some((pod) => entryOf(pod).mark !== 'match');
 }
 
-/** The ready ones come first. Any other Reason stays as it is. */
-export function withShownPods(reason: Reason, cluster: Snapshot): Reason {
+/** The changed ones come first, and then the ready ones. Any other Reason stays as it is. */
+export function withShownPods(reason: Reason, cluster: Snapshot, changed: readonly string[]): Reason {
   const object = cluster.index.get(reason.subject);
   if (reason.rule !== 'endpoints' || object === undefined) return reason;
+  const rankOf = ({ name, mark }: Entry) => 2 * Number(changed.includes(name)) + Number(mark === 'match');
   const first = relationsFromObject(cluster.index, { key: reason.subject, object })
     .flatMap(({ to }) => (to.startsWith('pods/') && cluster.index.get<Pod>(to)) || [])
     .filter((pod) => !isPodTerminal(pod))
     .map(entryOf)
-    .toSorted((a, b) => Number(b.mark === 'match') - Number(a.mark === 'match'));
+    .toSorted((a, b) => rankOf(b) - rankOf(a));
   const shown = { ...reason, saw: { first, count: first.length } };
   if (!publishesUnready(object, cluster)) return shown;
   const wanted = { first: [PUBLISHED, ...reason.wanted.first], count: reason.wanted.count + 1 };

@@ -331,13 +331,14 @@ export function changedTemplateField(object: KubeObject, cluster: Snapshot, t: T
   return plain(path.startsWith('env.') ? path : fieldNameOf(path), elide(value, TEMPLATE_VALUE_LETTERS_MAX));
 }
 
-/** Those that are not ready come last. */
-export const endpointsOf = (slice: KubeObject): readonly Endpoint[] =>
-  ((slice as EndpointSlice).endpoints ?? []).toSorted(
-    (a, b) => Number(a.conditions?.ready === false) - Number(b.conditions?.ready === false),
-  );
+/** Those of `firstPods` come first, and otherwise those that are ready. */
+export function endpointsOf(slice: KubeObject, firstPods: readonly string[] = []): readonly Endpoint[] {
+  const rankOf = ({ targetRef, conditions }: Endpoint) =>
+    2 * Number(firstPods.includes(targetRef?.name ?? '')) + Number(conditions?.ready !== false);
+  return ((slice as EndpointSlice).endpoints ?? []).toSorted((a, b) => rankOf(b) - rankOf(a));
+}
 
-export function notesOf(object: KubeObject, t: Translate): readonly Note[] {
+export function notesOf(object: KubeObject, t: Translate, firstPods?: readonly string[]): readonly Note[] {
   const { deletionTimestamp, finalizers = [] } = object.metadata;
   if (deletionTimestamp)
     return [...finalizers, ...(object.kind === 'Namespace' ? (specOf(object).finalizers ?? []) : [])].map(
@@ -349,7 +350,7 @@ export function notesOf(object: KubeObject, t: Translate): readonly Note[] {
       .flatMap(({ port, nodePort }) => [`port ${port}`, ...(nodePort ? [`nodePort ${nodePort}`] : [])])
       .map((text) => ({ text, tone: 'plain' }));
   if (object.kind !== 'EndpointSlice') return [];
-  const rows = endpointsOf(object).map(
+  const rows = endpointsOf(object, firstPods).map(
     ({ addresses: [address = ''], conditions }): Note =>
       conditions?.ready === false
         ? { text: t('stage.notReady', { address }), tone: 'warning' }

@@ -66,6 +66,8 @@ export interface Staging {
   readonly fields?: ReadonlyMap<string, readonly Field[]>;
   /** What the other records show: their Pod template, or what they select and refer to. `kinds` leaves them out. */
   readonly aspect?: 'template' | 'relations' | 'kinds' | undefined;
+  /** The names of the Pods whose endpoints change. They are listed first, so that they never fold away. */
+  readonly changedPods?: readonly string[];
   /** The only subject shows its values in full. */
   readonly isOpen?: boolean;
   readonly client?: Partial<Component>;

@@ -254,7 +254,7 @@ export class RecordTrees {
         isFailing: isFailing(object),
         isOpen: this.#shot.isOpen === true && this.#subjects.has(key),
         fields,
-        notes: isGone ? [] : notesOf(object, this.#t),
+        notes: isGone ? [] : notesOf(object, this.#t, this.#shot.changedPods),
         children: [],
       },
     ];
@@ -316,12 +316,13 @@ export class RecordTrees {
     if (this.#cluster.isGone(key) && object.kind !== 'Pod') return [];
     if (object.kind === 'Namespace') return this.#contentsOf(key);
     if (object.kind === 'EndpointSlice')
-      return endpointsOf(object).flatMap(({ targetRef, conditions, addresses: [address = ''] }) =>
-        this.#leaf(
-          `pods/${targetRef?.namespace}/${targetRef?.name}`,
-          'refers',
-          conditions?.ready ? plain('podIP', address) : undefined,
-        ),
+      return endpointsOf(object, this.#shot.changedPods).flatMap(
+        ({ targetRef, conditions, addresses: [address = ''] }) =>
+          this.#leaf(
+            `pods/${targetRef?.namespace}/${targetRef?.name}`,
+            'refers',
+            conditions?.ready ? plain('podIP', address) : undefined,
+          ),
       );
     if (this.#shot.aspect === 'relations' && this.#subjects.has(key))
       return this.#relationsOf(key).flatMap((relation) => this.#related(relation));
