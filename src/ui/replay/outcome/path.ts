@@ -152,7 +152,6 @@ export const recordsOf = (writes: readonly Write[]): readonly Write[] =>
       (first.before && writes.find((one) => uidOf(one) === uidOf(first) && isDeletion(one))) ?? first,
   );
 
-/** It counts records, not requests, so that the label agrees with the cards. */
 /** It also deletes kinds that no story shows, such as Events, so a count would be too low. */
 const emptiesNamespace = (records: readonly Write[]): boolean =>
   records.every((one) => accountOf(one) === 'namespace-controller' && one.object.kind !== 'Namespace');
@@ -163,7 +162,9 @@ function writeHop(writes: readonly Write[], slot: number, result: Result): Hop {
   // A kubelet's request is a Pod's second DELETE, which must not look like the first.
   const isRemoval = records.every((one) => isKubelet(one) && isDeletion(one));
   const effects = new Set(distinct(writes.toReversed()).map(({ effect }) => effect));
-  const isCounted = !emptiesNamespace(records);
+  // The cards show records and the steps show requests, so a count must fit both. A kubelet's counts its Pods.
+  const isCounted =
+    !emptiesNamespace(records) && (writes.length === records.length || writes.every(isKubelet));
   const requests = records.map((record) => requestOf(record, result));
   const name = other ? 'write' : isRemoval ? result.t('replay.outcome.remove') : verb;
   const colour = records.every(({ before }) => before === undefined)

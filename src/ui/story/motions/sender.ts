@@ -115,12 +115,14 @@ export function writeTrail(writes: Writes, cluster: Snapshot): Trail {
       write.request.verb === 'PATCH' && !write.before ? 'apply' : verbOf(write.request),
     ),
   );
+  // How many updates an EndpointSlice takes is only a matter of timing.
+  const isCounted = hops.length > 1 && (effect !== 'endpoints' || hops.length === keysOf(writes).length);
   return {
     kind: 'write',
     place: placeOf(request.from),
     nodes: nodesOf(writes.map((write) => write.request.from)),
     keys: keysOf(writes),
-    verb: `${verbs.length > 1 ? 'write' : verbs[0]}${hops.length > 1 ? ` ×${hops.length}` : ''}`,
+    verb: `${verbs.length > 1 ? 'write' : verbs[0]}${isCounted ? ` ×${hops.length}` : ''}`,
     colour:
       before === undefined && !cluster.spansApps(keysOf(writes))
         ? cluster.colourOf(object)
