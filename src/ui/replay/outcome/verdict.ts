@@ -10,6 +10,7 @@ import {
   fact,
   factsOf as citedValuesOf,
   phrasing,
+  valuesOf,
   type Variables,
 } from '../../../protocol/cited-text.ts';
 import { type Cited, type Evidence, observedAll, stored } from '../../../protocol/evidence.ts';
@@ -31,7 +32,7 @@ import { titleOf } from '../parts/title.ts';
 import { AUTOSCALER_TROUBLES, autoscalerTroubleOf } from './autoscaler.ts';
 import { type Cause, causeOf, eventsOf } from './cause.ts';
 import type { Culprit } from '../parts/culprit.ts';
-import { type Fact, factsOf } from './facts.ts';
+import { type Fact, factsOf, isCordoned } from './facts.ts';
 import { crashLoopWordingOf, pendingCaptionOf, stuckRolloutOf } from './impact.ts';
 import { gapsOf } from './gaps.ts';
 import { type Refusal, refusalOf } from './refusal.ts';
@@ -50,6 +51,7 @@ import {
   remainingClaimsOf,
   type Result,
   subjectsOf,
+  variablesOf,
   WORKLOAD,
 } from './result.ts';
 import { deedOf, isResult, resultOf } from './deed.ts';
@@ -391,17 +393,31 @@ function succeeded(subjects: readonly KeyedObject[], result: Result): Judgement 
   };
 }
 
-function refused(refusal: Refusal, { prompt }: Command, t: Translate): Judgement {
+/** The nodes of a drain that has failed after cordoning them, if the line has written nothing else. */
+function undrainedOf({ runs }: Command, { writes }: Result): readonly Write[] {
+  const own = writes.filter(({ isOwn }) => isOwn);
+  const hasFailed = runs.some((run) => run.command === 'kubectl drain' && run.hasFailed);
+  return hasFailed && own.every(({ after }) => isCordoned(after)) ? distinct(own) : [];
+}
+
+function refused(refusal: Refusal, command: Command, result: Result): Judgement {
   const { code, message, rejections, objects } = refusal;
   const n = countOf((code > 0 ? rejections : objects).map(({ evidence }) => evidence));
   const name = code > 0 ? 'rejected' : objects.length > 0 ? 'unknown' : 'error';
+  const common = { kind: 'failed', message, concerns: [`commands/${command.prompt.id}`], refusal } as const;
+  const nodes = name === 'error' ? undrainedOf(command, result) : [];
+  if (nodes.length > 0) {
+    const variables = variablesOf(nodes, result);
+    return {
+      ...common,
+      headline: result.t('replay.outcome.is.undrained', valuesOf(variables)),
+      caption: ['outcome.undrained', 'outcome.undrained', variables],
+    };
+  }
   return {
-    kind: 'failed',
-    headline: t(`replay.outcome.is.${name}`, { code: String(code), n: n.value }),
-    message,
+    ...common,
+    headline: result.t(`replay.outcome.is.${name}`, { code: String(code), n: n.value }),
     caption: [`outcome.${name}`, 'outcome.rejected', { n }],
-    concerns: [`commands/${prompt.id}`],
-    refusal,
   };
 }
 
@@ -428,7 +444,7 @@ function ephemeralVerdict({ writes, cluster, t }: Result): Judgement | undefined
 }
 
 function judgementOf(subjects: readonly KeyedObject[], result: Result): Judgement {
-  const { command, writes, t } = result;
+  const { command, writes } = result;
   const [first, ...rest] = troublesOf(subjects, result);
   const refusal = command && refusalOf(command);
   const debugged = ephemeralVerdict(result);
@@ -437,7 +453,7 @@ function judgementOf(subjects: readonly KeyedObject[], result: Result): Judgemen
     const lastUs = writes.findLast(({ isOwn }) => isOwn)?.event.atUs ?? 0;
     // A command that waits for its objects fails because they do.
     const hasWaited = refusal.code === 0 && refusal.atUs > lastUs + PROMPT_IN_US;
-    if (!hasWaited || first === undefined) return refused(refusal, command, t);
+    if (!hasWaited || first === undefined) return refused(refusal, command, result);
   }
   return first ? troubled([first, ...rest], subjects, result) : succeeded(subjects, result);
 }
