@@ -8,6 +8,9 @@ import { storyWordsOf } from '../testing/story-words.ts';
 
 const SHOP = 'kubectl create deployment shop --image=nginx:1.27 --replicas=3';
 const WEB = 'kubectl run web --image=nginx:1.27';
+const EXPOSE = 'kubectl expose deployment shop --port=80';
+const BAD_IMAGE = 'kubectl set image deployment/shop nginx=nginx:9.99';
+const FOUR = 'kubectl scale deploy shop --replicas=4';
 const CRASH = 'kubectl run crash --image=busybox -- sh -c "exit 1"';
 const BIG = JSON.stringify({
   spec: { containers: [{ name: 'big', image: 'nginx:1.27', resources: { requests: { memory: '100Gi' } } }] },
@@ -30,7 +33,7 @@ test.each<[name: string, before: readonly string[], line: string, words: readonl
   [
     'a bad image leaves the old Pods serving',
     [SHOP],
-    'kubectl set image deployment/shop nginx=nginx:9.99',
+    BAD_IMAGE,
     ['cannot pull the image', 'ImagePullBackOff', 'is stuck, and 3 old Pods keep serving'],
   ],
   ['new Pods are counted with the old', [SHOP], 'kubectl scale deploy shop --replicas=10', ['a total of 10']],
@@ -62,7 +65,24 @@ test.each<[name: string, before: readonly string[], line: string, words: readonl
     'kubectl taint nodes --all a=b:NoExecute',
     ['3 Pods are evicted, and 3 Pods find no node'],
   ],
-  ['a Deployment ignores a Pod with its label', [SHOP], `${WEB} -l app=shop`, ['shop does not adopt Pod web']],
+  [
+    'a Deployment ignores a Pod with its label',
+    [SHOP],
+    `${WEB} -l app=shop`,
+    ['shop does not adopt Pod web'],
+  ],
+  [
+    'a refused drain leaves its node cordoned',
+    [`${WEB} --overrides='{"spec":{"nodeName":"node-1"}}'`],
+    'kubectl drain node-1 --ignore-daemonsets',
+    ['|Node node-1 is cordoned, but no Pod was evicted.|', '|nothing is undone|'],
+  ],
+  [
+    'a terminating Pod is not part of the surge',
+    [SHOP, FOUR],
+    BAD_IMAGE,
+    ['Terminating Pods do not count toward maxSurge'],
+  ],
 ])('%s', (_name, before, line, words) => {
   const story = storyWordsOf(harnessAfter(before), line, {});
   for (const expected of words) expect(story).toMatch(expected);
@@ -74,4 +94,69 @@ test('a crash loop skips the routine start, and its caption does not repeat the 
   expect(steps.map(({ what }) => what.code)).not.toContain('scene.run.sandbox');
   expect(steps.at(-2)?.timeStrip).toBe('pods/default/crash');
   expect(steps.at(-1)?.concerns).toBeUndefined();
+});
+
+test.each(['kubectl rollout undo deployment/shop', 'kubectl set image deployment/shop nginx=nginx:1.27'])(
+  'a reused ReplicaSet makes a rollback: %s',
+  (line) => {
+    const story = storyWordsOf(harnessAfter([SHOP, FOUR, BAD_IMAGE]), line, {});
+    expect(story).toMatch('rolls Deployment shop back to revision 1');
+    expect(story).toMatch('revision 1 becomes revision 3');
+    expect(story).toMatch('|reused ReplicaSet|');
+    expect(story).not.toMatch(/(?:old|new) (?:ReplicaSet|nginx)|for a rollback/);
+  },
+);
+
+test('a new template is no rollback, and its Outcome does not count fewer writes than its steps', () => {
+  const story = storyWordsOf(harnessAfter([SHOP, FOUR]), BAD_IMAGE, {});
+  expect(story).not.toMatch(/reuse|write ×2/);
+});
+
+test('the Pod that the headline names is named on its node', () => {
+  const story = storyWordsOf(
+    harnessAfter([SHOP, 'kubectl scale deploy shop --replicas=12']),
+    'kubectl label $(kubectl get pods -o name | tail -1) app=other --overwrite',
+    {},
+  );
+  const [, name = '', outcome = ''] = /Pod (\w+) keeps running, but(.*)/.exec(story) ?? [];
+  // Once on its record, and once on its node.
+  expect(outcome.split('|').filter((word) => word === name)).toHaveLength(2);
+});
+
+test('an EndpointSlice step lists its new endpoints first, and does not count its updates', () => {
+  const harness = harnessAfter([SHOP, EXPOSE]);
+  const old = harness.trace.objectsAt(Number.MAX_SAFE_INTEGER).map(({ key }) => key);
+  const story = storyWordsOf(harness, 'kubectl scale deploy shop --replicas=20', {});
+  const [, first] = /Pods with these labels\|.*?Pod (\w{5})\|/.exec(story) ?? [];
+  expect(first).toBeDefined();
+  expect(old.filter((key) => key.endsWith(`-${first}`))).toEqual([]);
+  expect(story).not.toMatch('update ×');
+});
+
+test('a drain counts every endpoint that it gains, and does not add up ReplicaSets', () => {
+  const story = storyWordsOf(
+    harnessAfter([
+      'kubectl cordon node-2 node-3',
+      // These Pods ignore SIGTERM, so they are still listed when their replacements are ready.
+      'kubectl create deployment shop --image=busybox --replicas=3 -- sleep 3600',
+      EXPOSE,
+      'kubectl create deployment cart --image=nginx:1.27',
+      'kubectl uncordon node-2 node-3',
+    ]),
+    'kubectl drain node-1 --ignore-daemonsets --delete-emptydir-data',
+    {},
+  );
+  expect(story).toMatch('3 more are Ready');
+  expect(story).not.toMatch(/\d desired/);
+});
+
+test('a terminating Pod keeps its name beside its replacement', () => {
+  const story = storyWordsOf(
+    harnessAfter(['kubectl cordon node-2 node-3', 'kubectl create deployment shop --image=nginx:1.27']),
+    'kubectl delete $(kubectl get pods -o name)',
+    {},
+  );
+  const [, name] = /deletes? Pod (\w{5})/.exec(story) ?? [];
+  const [bind = ''] = /kube-scheduler binds.*?Running and Ready/.exec(story) ?? [];
+  expect(bind.split('|').filter((word) => word === name)).toHaveLength(2);
 });

@@ -204,7 +204,21 @@ function growthOf({ before }: Write, isRollback: boolean): What {
   return isRollback ? 'rollback.up' : 'rollout.up';
 }
 
-function explanationOf(name: Turn | 'done' | 'more', deployment: Deployment, cluster: Snapshot): Why {
+function isDone(deployment: Deployment, cluster: Snapshot): boolean {
+  const active = cluster.podsOf(deployment).filter(isPodActive);
+  return (
+    active.length >= replicasOf(deployment) &&
+    active.every((pod) => !isOutdated(pod, cluster) && podStateOf(pod) === 'ready')
+  );
+}
+
+function explanationOf(
+  name: Turn | 'done' | 'more',
+  deployment: Deployment,
+  isRollback: boolean,
+  cluster: Snapshot,
+): Why {
+  if (isDone(deployment, cluster)) return isRollback ? 'rollback.done' : 'rollout.done';
   if (!isRollingUpdate(deployment)) return 'rollout.recreate';
   const pods = cluster.podsOf(deployment);
   const seemsOverLimit =
@@ -283,13 +297,8 @@ function show(change: Write, rounds: readonly Round[], from: number, cluster: Sn
   const value = fact(scalings.length > 0 ? sizeOf(last.after) : statusOf(last), versionAfter(last));
   const reused = reusedSetOf(change, cluster);
   const params = { n: objectCountOf(writes), actor, value, ...(reused && revisionsOf(reused, cluster)) };
-  const active = cluster.podsOf(deployment).filter(isPodActive);
-  const isDone =
-    active.length >= replicasOf(deployment) &&
-    active.every((pod) => !isOutdated(pod, cluster) && podStateOf(pod) === 'ready');
-  const name = shown.length > 1 ? (isDone ? 'done' : 'more') : turn;
-  const done = reused ? 'rollback.done' : 'rollout.done';
-  const usual = isDone ? done : explanationOf(name, deployment, cluster);
+  const name = shown.length > 1 ? (isDone(deployment, cluster) ? 'done' : 'more') : turn;
+  const usual = explanationOf(name, deployment, reused !== undefined, cluster);
   const why = reused && from === 0 && isRenumbered(reused, cluster) ? 'rollback.renumber' : usual;
   const history = historyOf(deployment, rounds, cluster, t, reused ? 'version' : 'age');
   return {

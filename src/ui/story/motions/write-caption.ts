@@ -215,12 +215,18 @@ function mixedReason(writes: Writes): Why {
   return writes[0].isOwn ? 'update' : 'react';
 }
 
+function rollbackWording(writes: Writes, cluster: Snapshot): Wording | undefined {
+  const [write] = writes;
+  const reused = keysOf(writes).length === 1 ? reusedSetOf(write, cluster) : undefined;
+  return (
+    reused && [write.isOwn ? 'store' : 'reconcile', 'rollback', 'rollback', revisionsOf(reused, cluster)]
+  );
+}
+
 function updateWording(writes: Writes, fields: readonly Field[], cluster: Snapshot): Wording {
   const [[write], [field]] = [writes, fields];
   const chapter = write.isOwn ? 'store' : 'reconcile';
   if (field === undefined) return [chapter, 'update.many', 'update'];
-  const reused = keysOf(writes).length === 1 ? reusedSetOf(write, cluster) : undefined;
-  if (reused) return [chapter, 'rollback', 'rollback', revisionsOf(reused, cluster)];
   if (!areAlike(writes)) return [chapter, 'update.many', mixedReason(writes)];
   if (issuesToken(write)) return [chapter, 'update.token', 'update.token'];
   if (field.name === 'unschedulable') return cordonWording(chapter, field);
@@ -450,7 +456,8 @@ export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Sna
     case 'create':
       return createWording(writes, cluster);
     case 'update':
-      return addsEphemeral(writes[0]) ? ephemeralWording(writes[0]) : updateWording(writes, fields, cluster);
+      if (addsEphemeral(writes[0])) return ephemeralWording(writes[0]);
+      return rollbackWording(writes, cluster) ?? updateWording(writes, fields, cluster);
     case 'ephemeral':
       return ephemeralWording(writes.at(-1) as Write);
     case 'mark':

@@ -46,7 +46,10 @@ const MANY = { objects: 9, kinds: 3 } as const;
 export const areMany = (entries: readonly KeyedObject[]): boolean =>
   entries.length >= MANY.objects && new Set(entries.map(({ object }) => object.kind)).size >= MANY.kinds;
 
-type Subjects = Pick<Shot, 'subjects' | 'sources' | 'trails' | 'fields' | 'aspect' | 'isOpen'>;
+type Subjects = Pick<
+  Shot,
+  'subjects' | 'sources' | 'trails' | 'fields' | 'aspect' | 'isOpen' | 'changedPods'
+>;
 
 export class RecordTrees {
   readonly #cluster: Snapshot;

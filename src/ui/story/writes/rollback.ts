@@ -12,6 +12,8 @@ import { templateOf } from '../poses/fields.ts';
 /** The ReplicaSet that a write rolls back to, as it was before that write. */
 export function reusedSetOf({ before, after, request }: Write, cluster: Snapshot): KeyedObject | undefined {
   if (!before || after?.kind !== 'Deployment' || (after as Deployment).spec.paused) return undefined;
+  if (templateOf(before) === templateOf(after)) return undefined;
+  // The highest revision is the current one.
   const [, ...earlier] = cluster
     .dependentsOf(after)
     .flatMap(({ key }) => {
