@@ -123,7 +123,12 @@ const COMMANDS: readonly (readonly [string, string, ...string[]])[] = [
     'deployment.apps/web configured (server dry run)',
   ],
   ['kubectl apply -f mesh.yaml', 'catalog.unknownVersion', 'Route', 'not served by this cluster'],
-  ['kubectl apply -f first.yaml -f broken.yaml', 'local.syntax', 'configmap/first created', 'writes stay'],
+  [
+    'kubectl apply -f first.yaml -f broken.yaml',
+    'local.syntax',
+    'configmap/first created',
+    'nothing is undone',
+  ],
   ['kubectl label configmap first absent a=b', 'local.late', 'configmap/first labeled'],
   ['kubectl delete deploy web --dry-run=server', 'dryRun.server', 'skipped: dry run'],
   ['kubectl run db --image=redis:7 --dry-run=client -o yaml', 'local.dryRun', '--image=redis:7', 'kind: Pod'],

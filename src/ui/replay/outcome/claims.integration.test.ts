@@ -84,7 +84,7 @@ test('two Pods with one name are told apart', () => {
 test('a rollback that also changes the replica count names the ReplicaSet that is scaled', () => {
   perform(harness, 'helm install site orrery/nginx --set replicaCount=2');
   perform(harness, 'helm upgrade site orrery/nginx --set replicaCount=1 --set image.tag=1.26');
-  expect(captionsOf(storyOf('helm rollback site'))).toContain('scales the old ReplicaSet up to 2');
+  expect(captionsOf(storyOf('helm rollback site'))).toContain('scales the replaced ReplicaSet up to 2');
   perform(harness, 'helm upgrade site orrery/nginx --set replicaCount=3 --set image.tag=nope');
   expect(captionsOf(storyOf('helm rollback site'))).toContain('with the current template down to 2');
 });

@@ -164,7 +164,7 @@ const CASES: readonly {
   { line: 'kubectl apply -f plugin.yaml', shows: /node:v3[^]*a limit of the model[^]*setup/ },
   { line: 'kubectl apply -f init.yaml', shows: /prepare[^]*still running[^]*log: waiting for db/ },
   { line: 'kubectl apply -f env.yaml', shows: /not created[^]*configmap "absent" not found/ },
-  { line: 'kubectl apply -f many.yaml', shows: /4 desired, 0 active/ },
+  { line: 'kubectl apply -f many.yaml', shows: /too few/ },
   {
     line: 'kubectl apply -f prometheus.yaml',
     shows: /prometheus-operator[^]*prometheus-own\nStatefulSet[^]*none exists/,

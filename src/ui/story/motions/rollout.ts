@@ -237,7 +237,8 @@ function wordingOf(
 ): readonly [What, Why] {
   if (name !== 'up' && name !== 'down') return [`rollout.${name}`, why];
   const isOld = isOutdated(first.object, cluster);
-  if (name === 'up') return isOld ? ['rollout.oldUp', 'rollout.resize'] : [growthOf(first, isRollback), why];
+  if (name === 'up' && isOld) return [isRollback ? 'rollback.oldUp' : 'rollout.oldUp', 'rollout.resize'];
+  if (name === 'up') return [growthOf(first, isRollback), why];
   return isOld ? [isRollback ? 'rollback.down' : 'rollout.down', why] : ['rollout.newDown', 'rollout.resize'];
 }
 

@@ -216,11 +216,13 @@ function mixedReason(writes: Writes): Why {
 }
 
 function rollbackWording(writes: Writes, cluster: Snapshot): Wording | undefined {
-  const [write] = writes;
-  const reused = keysOf(writes).length === 1 ? reusedSetOf(write, cluster) : undefined;
-  return (
-    reused && [write.isOwn ? 'store' : 'reconcile', 'rollback', 'rollback', revisionsOf(reused, cluster)]
-  );
+  const isOneObject = keysOf(writes).length === 1;
+  // The first write of one object already spans all of its writes.
+  const [change, other] = isOneObject ? [writes[0]] : writes.filter(changesTemplate);
+  const reused = change && !other ? reusedSetOf(change, cluster) : undefined;
+  if (reused === undefined) return undefined;
+  const chapter = writes[0].isOwn ? 'store' : 'reconcile';
+  return [chapter, isOneObject ? 'rollback' : 'update.many', 'rollback', revisionsOf(reused, cluster)];
 }
 
 function updateWording(writes: Writes, fields: readonly Field[], cluster: Snapshot): Wording {
