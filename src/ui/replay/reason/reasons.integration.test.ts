@@ -95,7 +95,7 @@ const CASES: readonly {
   {
     before: 'kubectl label $(kubectl get pods -l app=web -o name | head -3) doomed=yes',
     line: 'kubectl delete pods -l doomed',
-    shows: [/3 terminating[^]*these labels\nPod \w+\nReady\n/, /replicas\n4\n[^]*active Pods\n1\n/],
+    shows: [/3 terminating[^]*these labels\nPod \w+\nTerminating\n/, /replicas\n4\n[^]*active Pods\n1\n/],
   },
   {
     before: 'kubectl rollout pause deployment web',
