@@ -95,8 +95,8 @@ export function isPodDue(touched: Touched<Pod>, moment: Moment): boolean {
       isMoving(moment) ||
       (!isPodTerminal(pod) && isAhead(moment, virtualTimeOf(deletionTimestamp, EPOCH_SECONDS)))
     );
-  if (ephemeralOf(pod)?.phase === 'starting' && isMoving(moment)) return true;
-  if (isLoopStarting(pod) || (awaitsPullBackOff(touched) && isMoving(moment))) return true;
+  const isStarting = ephemeralOf(pod)?.phase === 'starting' || awaitsPullBackOff(touched);
+  if (isLoopStarting(pod) || (isStarting && isMoving(moment))) return true;
   if (isPodTerminal(pod) || hasPodFailed(touched)) return false;
   // A container that has crashed once may do so again.
   const isUnsteady =

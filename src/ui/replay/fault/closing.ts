@@ -30,12 +30,17 @@ import {
 const isChange = ({ lanes = [], picture }: Shot): boolean =>
   lanes[0]?.end !== undefined || 'written' in picture;
 
-function verdictOf({ outage, outages, harmless }: Impact, reactions: readonly Shot[]): Named<'verdict'> {
-  if (shotAbout(reactions, 'hung') && outage?.node !== '') return 'hung';
+/** After Pods have been replaced. */
+function movedVerdictOf({ outage, outages }: Impact, reactions: readonly Shot[]): Named<'verdict'> {
   const lost = new Set(outages.flatMap(({ need, node }) => (need === 'power' ? node : [])));
-  if (lost.size > 1 && shotAbout(reactions, 'replaced')) return 'moved-all';
-  if (outage?.node && shotAbout(reactions, 'replaced'))
-    return shotAbout(reactions, 'deleted') && outage.need !== 'power' ? 'twice' : 'moved';
+  if (lost.size > 1) return 'moved-all';
+  return shotAbout(reactions, 'deleted') && outage?.need !== 'power' ? 'twice' : 'moved';
+}
+
+function verdictOf(impact: Impact, reactions: readonly Shot[]): Named<'verdict'> {
+  const { outage, harmless } = impact;
+  if (shotAbout(reactions, 'hung') && outage?.node !== '') return 'hung';
+  if (outage?.node && shotAbout(reactions, 'replaced')) return movedVerdictOf(impact, reactions);
   if (outage) return outage.need;
   if (harmless === 'absorbed' && shotAbout(reactions, 'unknown')) return 'flapped';
   if (shotAbout(reactions, 'unready') && !shotAbout(reactions, 'resumed')) return 'unready';

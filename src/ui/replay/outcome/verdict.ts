@@ -10,6 +10,7 @@ import {
   fact,
   factsOf as citedValuesOf,
   phrasing,
+  valuesOf,
   type Variables,
 } from '../../../protocol/cited-text.ts';
 import { type Cited, type Evidence, observedAll, stored } from '../../../protocol/evidence.ts';
@@ -31,7 +32,7 @@ import { titleOf } from '../parts/title.ts';
 import { AUTOSCALER_TROUBLES, autoscalerTroubleOf } from './autoscaler.ts';
 import { type Cause, causeOf, eventsOf } from './cause.ts';
 import type { Culprit } from '../parts/culprit.ts';
-import { type Fact, factsOf } from './facts.ts';
+import { type Fact, factsOf, isCordoned } from './facts.ts';
 import { crashLoopWordingOf, pendingCaptionOf, stuckRolloutOf } from './impact.ts';
 import { gapsOf } from './gaps.ts';
 import { type Refusal, refusalOf } from './refusal.ts';
@@ -50,6 +51,7 @@ import {
   remainingClaimsOf,
   type Result,
   subjectsOf,
+  variablesOf,
   WORKLOAD,
 } from './result.ts';
 import { deedOf, isResult, resultOf } from './deed.ts';
@@ -281,6 +283,29 @@ function unreadyWhyOf({ object: { metadata } }: Trouble, { cluster }: Result): N
   return listed.some(({ conditions }) => conditions?.ready) ? 'outcome.published' : 'outcome.unready';
 }
 
+/** One container may wait for its probe while another has failed. */
+function matchingCauseOf(trouble: Trouble, result: Result): Cause | undefined {
+  const found = trouble.object.kind === 'Pod' ? causeOf(trouble, result) : undefined;
+  return found?.name === 'unready' && TROUBLES[trouble.name] === 'failed' ? undefined : found;
+}
+
+function troubleCaptionOf(
+  all: readonly [Trouble, ...Trouble[]],
+  cause: Cause | undefined,
+  result: Result,
+): Judgement['caption'] {
+  const [trouble] = all;
+  const { name, key, object, reason } = trouble;
+  const topic = cause && cause.name !== 'unready' ? (`cause.${cause.name}` as const) : name;
+  return (
+    pendingCaptionOf(all, result) ?? [
+      `outcome.${topic}`,
+      topic === 'unready' ? unreadyWhyOf(trouble, result) : `outcome.${topic}`,
+      citedValuesOf({ kind: object.kind, name: titleOf(object), reason }, stored(key, object)),
+    ]
+  );
+}
+
 function troubled(
   all: readonly [Trouble, ...Trouble[]],
   subjects: readonly KeyedObject[],
@@ -290,11 +315,8 @@ function troubled(
   const { name, object, reason } = trouble;
   const params = { kind: object.kind, name: titleOf(object), reason };
   const n = name === 'restarted' ? newRestartsOf(trouble, result) : 0;
-  const found = object.kind === 'Pod' ? causeOf(trouble, result) : undefined;
-  // One container may wait for its probe while another has failed.
-  const cause = found?.name === 'unready' && TROUBLES[name] === 'failed' ? undefined : found;
+  const cause = matchingCauseOf(trouble, result);
   const standIn = cause?.standIn;
-  const topic = cause && cause.name !== 'unready' ? (`cause.${cause.name}` as const) : name;
   const headline = t(`replay.outcome.is.${standIn ? 'standIn' : name}`, { ...params, n });
   const rollout = stuckRolloutOf(trouble, cause, result);
   const loop = crashLoopWordingOf(trouble, cause, result);
@@ -305,12 +327,7 @@ function troubled(
     message: standIn
       ? t('replay.outcome.notSimulated', standIn)
       : (cause?.message ?? messageOf(trouble, result)),
-    caption: (rollout ?? loop)?.caption ??
-      pendingCaptionOf(all, result) ?? [
-        `outcome.${topic}`,
-        topic === 'unready' ? unreadyWhyOf(trouble, result) : `outcome.${topic}`,
-        citedValuesOf(params, stored(trouble.key, object)),
-      ],
+    caption: (rollout ?? loop)?.caption ?? troubleCaptionOf(all, cause, result),
     concerns: all.map(({ key }) => key),
     trouble,
     ...(cause && { cause }),
@@ -329,9 +346,10 @@ const isForced = ({ effect, object }: Write): boolean =>
 function explanationOf(facts: readonly Fact[], { writes, cluster }: Result): Named<'why'> {
   const own = EXPLAINED.find((one) => facts.some(({ name }) => name === one));
   if (own) return `outcome.${own}`;
-  if (facts[0]?.name === 'deleted' && writes.some(isForced)) return 'outcome.forced';
-  if (facts[0]?.name === 'unowned') return writes.some(isForced) ? 'outcome.forced' : 'outcome.unowned';
-  if (facts[0]?.name === 'ready' && isKarmadaControlPlane(cluster.trace, cluster.us))
+  const main = facts[0]?.name;
+  if ((main === 'deleted' || main === 'unowned') && writes.some(isForced)) return 'outcome.forced';
+  if (main === 'unowned') return 'outcome.unowned';
+  if (main === 'ready' && isKarmadaControlPlane(cluster.trace, cluster.us))
     return 'outcome.members';
   if (writes.every(({ isOwn }) => isOwn)) return 'outcome.alone';
   if (facts[0]?.name !== 'deleted') return 'outcome.path';
@@ -391,17 +409,31 @@ function succeeded(subjects: readonly KeyedObject[], result: Result): Judgement 
   };
 }
 
-function refused(refusal: Refusal, { prompt }: Command, t: Translate): Judgement {
+/** The nodes of a drain that has failed after cordoning them, if the line has written nothing else. */
+function undrainedOf({ runs }: Command, { writes }: Result): readonly Write[] {
+  const own = writes.filter(({ isOwn }) => isOwn);
+  const hasFailed = runs.some((run) => run.command === 'kubectl drain' && run.hasFailed);
+  return hasFailed && own.every(({ after }) => isCordoned(after)) ? distinct(own) : [];
+}
+
+function refused(refusal: Refusal, command: Command, result: Result): Judgement {
   const { code, message, rejections, objects } = refusal;
   const n = countOf((code > 0 ? rejections : objects).map(({ evidence }) => evidence));
   const name = code > 0 ? 'rejected' : objects.length > 0 ? 'unknown' : 'error';
+  const common = { kind: 'failed', message, concerns: [`commands/${command.prompt.id}`], refusal } as const;
+  const nodes = name === 'error' ? undrainedOf(command, result) : [];
+  if (nodes.length > 0) {
+    const variables = variablesOf(nodes, result);
+    return {
+      ...common,
+      headline: result.t('replay.outcome.is.undrained', valuesOf(variables)),
+      caption: ['outcome.undrained', 'outcome.undrained', variables],
+    };
+  }
   return {
-    kind: 'failed',
-    headline: t(`replay.outcome.is.${name}`, { code: String(code), n: n.value }),
-    message,
+    ...common,
+    headline: result.t(`replay.outcome.is.${name}`, { code: String(code), n: n.value }),
     caption: [`outcome.${name}`, 'outcome.rejected', { n }],
-    concerns: [`commands/${prompt.id}`],
-    refusal,
   };
 }
 
@@ -428,7 +460,7 @@ function ephemeralVerdict({ writes, cluster, t }: Result): Judgement | undefined
 }
 
 function judgementOf(subjects: readonly KeyedObject[], result: Result): Judgement {
-  const { command, writes, t } = result;
+  const { command, writes } = result;
   const [first, ...rest] = troublesOf(subjects, result);
   const refusal = command && refusalOf(command);
   const debugged = ephemeralVerdict(result);
@@ -437,7 +469,7 @@ function judgementOf(subjects: readonly KeyedObject[], result: Result): Judgemen
     const lastUs = writes.findLast(({ isOwn }) => isOwn)?.event.atUs ?? 0;
     // A command that waits for its objects fails because they do.
     const hasWaited = refusal.code === 0 && refusal.atUs > lastUs + PROMPT_IN_US;
-    if (!hasWaited || first === undefined) return refused(refusal, command, t);
+    if (!hasWaited || first === undefined) return refused(refusal, command, result);
   }
   return first ? troubled([first, ...rest], subjects, result) : succeeded(subjects, result);
 }

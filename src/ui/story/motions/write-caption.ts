@@ -34,6 +34,7 @@ import {
 import { isSentByHelm } from './terminal.ts';
 import { waitingClaimsOf } from './waiting-claims.ts';
 import { isHook } from '../writes/hooks.ts';
+import { reusedSetOf, revisionsOf } from '../writes/rollback.ts';
 import { citedNameOf, lastWritesOf, objectCountOf, versionAfter, versionsAround } from './write-facts.ts';
 import { accountOf, isAbandoned, keysOf, placeOf, verbOf } from './sender.ts';
 import { programOf } from './terminal.ts';
@@ -212,6 +213,16 @@ function selectedNodeWording(writes: Writes): Wording {
 function mixedReason(writes: Writes): Why {
   if (writes.some(changesTemplate)) return 'update.template';
   return writes[0].isOwn ? 'update' : 'react';
+}
+
+function rollbackWording(writes: Writes, cluster: Snapshot): Wording | undefined {
+  const isOneObject = keysOf(writes).length === 1;
+  // The first write of one object already spans all of its writes.
+  const [change, other] = isOneObject ? [writes[0]] : writes.filter(changesTemplate);
+  const reused = change && !other ? reusedSetOf(change, cluster) : undefined;
+  if (reused === undefined) return undefined;
+  const chapter = writes[0].isOwn ? 'store' : 'reconcile';
+  return [chapter, isOneObject ? 'rollback' : 'update.many', 'rollback', revisionsOf(reused, cluster)];
 }
 
 function updateWording(writes: Writes, fields: readonly Field[], cluster: Snapshot): Wording {
@@ -447,7 +458,8 @@ export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Sna
     case 'create':
       return createWording(writes, cluster);
     case 'update':
-      return addsEphemeral(writes[0]) ? ephemeralWording(writes[0]) : updateWording(writes, fields, cluster);
+      if (addsEphemeral(writes[0])) return ephemeralWording(writes[0]);
+      return rollbackWording(writes, cluster) ?? updateWording(writes, fields, cluster);
     case 'ephemeral':
       return ephemeralWording(writes.at(-1) as Write);
     case 'mark':

@@ -126,6 +126,14 @@ const checksOf = (decided: DecidedNode | undefined, { t, decision }: Context): r
     .filter((code) => t.has(code))
     .map((code) => t.say({ code }));
 
+/** A tile has no size, but it must not seem to fit. Two lengths run past the end of any track. */
+function triedTiles(node: SceneNode, overflows: boolean, context: Context): Candidate['track'] {
+  const tiles = tileTrack(node, context);
+  const decided = context.decision.nodes.find(({ name }) => name === node.name);
+  const isTooLarge = overflows && decided?.filters.at(-1)?.lacks !== undefined;
+  return isTooLarge ? { ...tiles, request: 2 * tiles.length } : tiles;
+}
+
 function candidateOf(whole: SceneNode, view: NodeView | undefined, context: Context): Candidate {
   const { t, decision, stages, subject, isCpu, changes } = context;
   const { name } = whole;
@@ -137,15 +145,10 @@ function candidateOf(whole: SceneNode, view: NodeView | undefined, context: Cont
   const gauges = (['milliCpu', 'memoryInBytes'] as const).filter(
     (resource) => subject.requests[resource] > 0 && !(isCpu && resource === 'milliCpu'),
   );
-  const tiles = tileTrack(node, context);
-  const isTooLarge =
-    decided?.filters.at(-1)?.lacks !== undefined &&
-    gauges.some((resource) => isOverflowing(resourceTrack(node, resource, context)));
-  // A tile has no size, but it must not seem to fit. Two lengths run past the end of any track.
-  const tried = isTooLarge ? { ...tiles, request: 2 * tiles.length } : tiles;
+  const overflows = gauges.some((resource) => isOverflowing(resourceTrack(node, resource, context)));
   return {
     name,
-    track: isCpu ? resourceTrack(node, 'milliCpu', context) : tried,
+    track: isCpu ? resourceTrack(node, 'milliCpu', context) : triedTiles(node, overflows, context),
     free:
       isCpu && decided && victims.length === 0
         ? t('scene.cpusFree', { cpu: milliCpuToCores(Math.max(0, decided.freeMilliCpu)) })
