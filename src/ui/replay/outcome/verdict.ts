@@ -322,8 +322,9 @@ function troubled(
   const loop = crashLoopWordingOf(trouble, cause, result);
   return {
     kind: standIn ? 'waiting' : TROUBLES[name],
-    headline:
-      rollout?.headline ?? sentences([loop?.headline ?? headline, ...extentOf(all, subjects, result)], t),
+    headline: rollout
+      ? rollout.headline
+      : sentences([loop?.headline ?? headline, ...extentOf(all, subjects, result)], t),
     message: standIn
       ? t('replay.outcome.notSimulated', standIn)
       : (cause?.message ?? messageOf(trouble, result)),
@@ -349,8 +350,7 @@ function explanationOf(facts: readonly Fact[], { writes, cluster }: Result): Nam
   const main = facts[0]?.name;
   if ((main === 'deleted' || main === 'unowned') && writes.some(isForced)) return 'outcome.forced';
   if (main === 'unowned') return 'outcome.unowned';
-  if (main === 'ready' && isKarmadaControlPlane(cluster.trace, cluster.us))
-    return 'outcome.members';
+  if (main === 'ready' && isKarmadaControlPlane(cluster.trace, cluster.us)) return 'outcome.members';
   if (writes.every(({ isOwn }) => isOwn)) return 'outcome.alone';
   if (facts[0]?.name !== 'deleted') return 'outcome.path';
   if (facts[0].params['isNamespace']) return 'outcome.contents';
