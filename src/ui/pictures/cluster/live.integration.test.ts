@@ -80,7 +80,7 @@ test('a record appears when its write arrives in etcd', () => {
   const namesAt = (us: number) =>
     read(us, DEFAULT_VIEWING, undefined, plan.at(us)).etcd.records.map(({ name }) => name);
   expect(trace.objectAt('configmaps/default/late', atUs + 300_000)).toBeDefined();
-  expect([namesAt(atUs + 300_000), namesAt(atUs + 1_000_000)]).toEqual([namesAt(atUs - 1), ['late']]);
+  expect([namesAt(atUs + 300_000), namesAt(atUs + 1_000_000)]).toEqual([[], ['late']]);
 });
 
 test("a lab's setup is not the latest command", () => {

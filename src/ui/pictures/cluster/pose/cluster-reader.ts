@@ -28,7 +28,7 @@ import type { TimeStrip } from '../../../cluster-model/history/strip.ts';
 import { withCapacity } from './capacity.ts';
 import { apiserverOf, clientsOf, controllersOf, schedulerOf } from './components.ts';
 import { etcdOf } from './etcd.ts';
-import { latestCommandReader } from './latest-command.ts';
+import { latestCommandReader, NO_COMMAND } from './latest-command.ts';
 import { machinesOf, summaryOf, volumeMovesOf } from './machines.ts';
 import type { Moment, Viewing } from './moment.ts';
 import { formReader } from './open-form.ts';
@@ -160,7 +160,8 @@ export function clusterReader(trace: TraceWindow, topology: Topology, t: Transla
     const isDirected = focus?.step.subjects !== undefined;
     const writes = flights.filter(({ to }) => to === ETCD);
     // A replay is about its own command, even if that writes nothing.
-    const latest = isDirected || focus?.step.kind === 'replay' ? [] : latestAt(storedUpTo(writes, us));
+    const { latest, featured } =
+      isDirected || focus?.step.kind === 'replay' ? NO_COMMAND : latestAt(storedUpTo(writes, us));
     const { cluster, pods } = objectsAt(us, [...unfolded.records, ...latest], writes);
     const awaited = new Set(
       flights.flatMap(({ to, key, cargo }) =>
@@ -180,6 +181,7 @@ export function clusterReader(trace: TraceWindow, topology: Topology, t: Transla
       unfolded,
       subjects,
       latest,
+      featured,
       cluster,
       pods,
       awaited,

@@ -104,13 +104,13 @@ function fieldsOf(moment: Moment, key: string, object: KubeObject): readonly Fie
 }
 
 function recordsOf(moment: Moment): readonly RecordView[] {
-  const { unfolded, latest, cluster, t, focus } = moment;
+  const { unfolded, featured, cluster, t, focus } = moment;
   // A write to a Pod should arrive at its record.
   const written =
     focus?.passed?.includes(ETCD) && !asLessonStep(focus.step)?.hasEvidence && !playsInside(focus.step)
       ? unfolded.pods
       : [];
-  const subjects = unfolded.records.length > 0 ? unfolded.records : [...latest, ...written];
+  const subjects = unfolded.records.length > 0 ? unfolded.records : [...featured, ...written];
   const stored = subjects.flatMap((key) => {
     const object = cluster.index.get(key);
     return object ? [{ key, object }] : [];

@@ -71,6 +71,8 @@ export interface Moment {
   readonly subjects: ReadonlySet<string>;
   /** The objects that the latest command wrote. */
   readonly latest: readonly string[];
+  /** The same until the user's next action of any kind, which would seem to have written them. */
+  readonly featured: readonly string[];
   readonly cluster: Snapshot;
   readonly pods: PodsByNode;
   /** Pods whose record is still on its way to the kubelet. */
