@@ -15,10 +15,10 @@ import {
   schedulerCard,
   submitCard,
 } from '../../../shapes/control-plane/control-plane-cards.ts';
-import { etcdCard } from '../../../shapes/control-plane/etcd-card.ts';
 import { NODE_CARD_MIN } from '../../../shapes/nodes/node-card.ts';
 import { trafficBox } from '../../../shapes/traffic.ts';
 import { type Canvas, MARGIN, type OpenPanel } from '../../canvas-size.ts';
+import { etcdBox } from './etcd-box.ts';
 import { nodeGrid } from './node-grid.ts';
 
 /** `wide` has columns for the clients and the traffic. `stacked` has the nodes below the control plane. */
@@ -108,7 +108,7 @@ export function planeBox(pose: ClusterPose, outer: CardStyle, room: Size, hasCli
   };
   const rest = restAt(style.width);
 
-  const etcd = etcdCard(pose.etcd, style, {
+  const etcd = etcdBox(pose.etcd, style, {
     width: Math.max(style.width, pose.etcd.hasSubjects ? room.width - 2 * padding : 0),
     height: room.height - rest.height - 2 * padding,
   });
