@@ -306,18 +306,28 @@ export function controllersOf(moment: Moment): ControllersView {
   };
 }
 
+/** Whether a Pod is older than the fault that keeps the scheduler's watch from delivering it. */
+function predatesFault({ trace, us }: Moment, part: PartId, key: string): boolean {
+  const active = trace
+    .faultsAt(us)
+    .find(({ fault }) => (fault.kind === 'pause' || fault.kind === 'isolate') && fault.part === part);
+  return active === undefined || trace.objectAt(key, active.sinceUs) !== undefined;
+}
+
 export function schedulerOf(moment: Moment): SchedulerView {
   const { t, trace, us } = moment;
   const card = cardOf(moment, componentAt(moment, SCHEDULER), { icon: 'scheduler' });
-  const isIdle = card.note !== undefined && partFaultOn(trace, us, card.target.id) !== 'slow';
-  const reason = isIdle
-    ? t('canvas.waiting.schedulerIs', { word: card.note.text })
-    : t('canvas.waiting.scheduler');
-  // A scheduler that is down has no copy of a Pod whose record the step shows.
-  const isOnlyStored = (key: string) => isIdle && moment.unfolded.records.includes(key);
+  const fault = partFaultOn(trace, us, card.target.id);
+  // The queue is in the process's memory.
+  if (fault === 'stop' || fault === 'crash' || fault === 'power-off')
+    return { ...card, queue: [], emptyText: t('scene.noQueue') };
+  const reason =
+    card.note !== undefined && fault !== 'slow'
+      ? t('canvas.waiting.schedulerIs', { word: card.note.text })
+      : t('canvas.waiting.scheduler');
   return {
     ...card,
-    queue: waitingPodsOf(moment, reason).filter(({ key }) => !isOnlyStored(key)),
+    queue: waitingPodsOf(moment, reason, (key) => predatesFault(moment, card.target.id, key)),
     emptyText: t('scene.queue'),
   };
 }

@@ -70,6 +70,10 @@ function stateOf({ status, word }: PrintedPod): PodState {
   return status === 'terminating' ? status : 'starting';
 }
 
+/** Grey is for system Pods. Any other has its record's colour, also once its owner has released it. */
+const podColourOf = ({ trace, cluster }: Moment, pod: Pod): string =>
+  isSystemObject(pod) ? appColoursOf(trace)(appOf(pod)) : cluster.colourOf(pod);
+
 /** With `isDead`, its machine is off, whatever its record says. */
 export function namedPodOf(t: Translate, view: PrintedPod, colour: string, isDead: boolean): NamedPod {
   const { key, app, word, evidence } = view;
@@ -164,11 +168,8 @@ export function podReader(
   serving: readonly string[],
 ): (machine: Machine, state: NodeState) => readonly NamedPod[] {
   const { trace, us, t, viewing, unfolded, cluster, focus } = moment;
-  const [colours, filter, subjects] = [
-    appColoursOf(trace),
-    podFilter(viewing.podFilter),
-    new Set(subjectsOf(moment)),
-  ];
+  const filter = podFilter(viewing.podFilter);
+  const subjects = new Set(subjectsOf(moment));
   const picked = new Set([...viewing.selected, calledPodAt(trace, us)]);
   // A drain also evicts system Pods, but is not about them.
   const isAboutNode = moment.latest.some((key) => key.startsWith('nodes/'));
@@ -229,7 +230,7 @@ export function podReader(
         const pod = namedPodOf(
           t,
           isHeard ? view : { ...view, heard: false, status: 'unknown' },
-          colours(view.app),
+          podColourOf(moment, stored.object),
           isOff,
         );
         const role = roleOf(view);
@@ -258,8 +259,12 @@ const invitationOf = (pod: Pod): TextCode | false =>
     : unscheduledReasons(pod).length > 0 && 'clusterScene.whyPending';
 
 /** The selected Pod or the subject comes first. `reason` applies until the scheduler has given its own. */
-export function waitingPodsOf(moment: Moment, reason: string): readonly NamedPod[] {
-  const { trace, t, viewing, topology, focus } = moment;
+export function waitingPodsOf(
+  moment: Moment,
+  reason: string,
+  isKnown: (key: string) => boolean,
+): readonly NamedPod[] {
+  const { t, viewing, topology, focus } = moment;
   const [filter, subjects] = [podFilter(viewing.podFilter), subjectsOf(moment)];
   const hasPrograms = topology.components.some(({ kind }) => kind === 'external-program');
   const rankOf = ({ view: { key } }: StoredPod) =>
@@ -269,6 +274,7 @@ export function waitingPodsOf(moment: Moment, reason: string): readonly NamedPod
   const pods = (moment.pods.get('') ?? []).filter(
     ({ view, object }) =>
       !isPodTerminal(object) &&
+      isKnown(view.key) &&
       filter(view, object) &&
       // A real scheduler has a queue of its own.
       (!hasPrograms || OWN_SCHEDULERS.has(object.spec.schedulerName)) &&
@@ -278,7 +284,7 @@ export function waitingPodsOf(moment: Moment, reason: string): readonly NamedPod
   return pods
     .sort((a, b) => rankOf(b) - rankOf(a))
     .map(({ view, object }, i) => {
-      const pod = namedPodOf(t, view, appColoursOf(trace)(view.app), false);
+      const pod = namedPodOf(t, view, podColourOf(moment, object), false);
       if (i > 0) return pod;
       const why =
         unscheduledReasons(object)
