@@ -13,6 +13,7 @@ import type { SessionState } from '../src/ui/session/state.ts';
 import { smallTexts } from '../scripts/browser/small-texts.ts';
 import { decisionCanvas, insideCanvas } from '../src/ui/session/testing/canvases.ts';
 import { leaveChapter } from './support/controls.ts';
+import { promptOf, typeInPrompt } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 /** The size of most projectors. */
@@ -98,4 +99,16 @@ test('dense views are readable on a projector', { tag: '@full' }, async ({ stage
     await expect(explanation).toBeInViewport({ ratio: 1 });
     await expect(timeline.getByRole('heading', { name: /^Logs/ })).toBeInViewport({ ratio: 1 });
   });
+});
+
+test('the command line leaves out output that has no room', async ({ stage: page }) => {
+  await page.getByRole('button', { name: 'Present' }).click();
+  const output = promptOf(page).locator('samp > span');
+  await typeInPrompt(page, 'echo ok');
+  await expect(output).toHaveText('ok');
+  await expect(output).toBeInViewport();
+  const text = 'a command of this length leaves room for a few letters of output';
+  await typeInPrompt(page, `echo ${text}`);
+  await expect(output).toHaveText(text);
+  await expect(output).not.toBeInViewport();
 });

@@ -69,8 +69,8 @@ function Result({ latest: { text, action, output, error } }: { readonly latest: 
   return (
     <>
       <CommandText text={text} action={action} />
-      <samp className={css.note} data-failed={error !== undefined} title={result}>
-        {result}
+      <samp className={`${css.note} ${css.result}`} data-failed={error !== undefined} title={result}>
+        <span>{result}</span>
       </samp>
     </>
   );
