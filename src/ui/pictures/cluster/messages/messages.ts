@@ -1,5 +1,6 @@
 /** The messages that are on their way at an instant, or wait for a response. */
 import { groupBy } from '../../../../base/collections/group-by.ts';
+import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { glide, ramp } from '../../../diagram/easing.ts';
@@ -9,9 +10,11 @@ import { asLessonStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { isHandshake, isTraffic } from '../../../trace/traffic/traffic-log.ts';
 import type { Link, Routes } from '../layout/routes.ts';
+import { mapElementOf } from '../../../cluster-model/components/map-element.ts';
 import { railShareAt } from '../../../cluster-model/messages/gates.ts';
 import { lostMessageReader, pendingRequestReader } from '../../../cluster-model/messages/open-requests.ts';
 import { hopOf, type StoryFrame } from '../../../cluster-model/steps/story-frame.ts';
+import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
 import { APISERVER, isNodeCard } from '../../../cluster-model/components/topology.ts';
 
 /** In Live, a message that takes less time would only flash. */
@@ -33,6 +36,17 @@ export type MessageReader = (us: number, filter: MessageFilter) => readonly HopE
 const isStuck = (hop: HopEvent, us: number): boolean =>
   hop.wire !== 'cri' && us - hop.atUs >= VISIBLE_IN_LIVE_IN_US;
 
+/** Such as a scrape by metrics-server. Nobody asked for it, and the add-on's Pod is usually folded away. */
+function isAddOnRoutine(trace: TraceWindow, { id, from, to, wire, atUs }: HopEvent): boolean {
+  const hasSystemPod = [from, to]
+    .filter((part) => part.startsWith('process/'))
+    .flatMap((part) => lastVersionOf(trace, mapElementOf(part), atUs) ?? [])
+    .some(isSystemObject);
+  if (!hasSystemPod || isTraffic(wire)) return false;
+  const root = trace.causesOf(id).at(-1);
+  return root?.kind === 'note' && root.code === 'root.timer';
+}
+
 export function messageReader(trace: TraceWindow): MessageReader {
   const isLost = lostMessageReader(trace);
   const pendingAt = pendingRequestReader(trace, isLost);
@@ -41,7 +55,8 @@ export function messageReader(trace: TraceWindow): MessageReader {
       only
         ? only.includes(hop.id)
         : hop.id === current ||
-          (!(hop.background || (isTraffic(hop.wire) && isHandshake(hop))) && (!isLive || isStuck(hop, us)));
+          (!(hop.background || (isTraffic(hop.wire) && isHandshake(hop))) &&
+            (!isLive || (isStuck(hop, us) && !isAddOnRoutine(trace, hop))));
     // A lost message gets halfway.
     const flying = trace.hopsInFlight(us).filter((hop) => shareOf(hop, us) <= 0.5 || !isLost(hop));
     const chosen = trace.hopById(selected);
