@@ -105,6 +105,18 @@ test('the Faults tab has the only list of faults, and Slow motion plays a choice
   expect(actionCount(page)).toBe(1);
 });
 
+test('Present heals a fault on a machine that the picture does not show', async () => {
+  const page = await openPage('/?mode=playground');
+  await page.locator('#map').press('p');
+  await buttonOf(page, 'Tools').click();
+  await expect(buttonOf(page, 'Add fault')).toBeVisible();
+  await expect(buttonOf(page, 'Heal all')).toHaveCount(0);
+  await performAndAdvance(page, { kind: 'fault', fault: { kind: 'power-off', machine: 'cp-2' } }, 2_000_000);
+  await buttonOf(page, 'Heal all').click();
+  await page.eventually(() => actionCount(page)).toBe(2);
+  await page.eventually(() => page.session.trace.faultsAt(page.session.trace.frontierUs)).toEqual([]);
+});
+
 test('a node’s menu leads to its other faults', async () => {
   const page = await openPage('/?mode=playground');
   await page.locator('[data-focus="nodes/node-1"]').click();

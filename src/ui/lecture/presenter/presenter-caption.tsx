@@ -5,7 +5,7 @@ import { useText } from '../../kit/i18n.ts';
 import { startDetour } from '../../lesson-state/detour.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
 import { isArchitectureAlone } from '../../session/canvas.ts';
-import { useSessionState, useStoryStep } from '../../session/hooks.ts';
+import { useFaults, useSessionState, useStoryStep } from '../../session/hooks.ts';
 import { Player } from '../../panels/player/player.tsx';
 import { PlayerIconButton, StepButtons } from '../../panels/player/step-buttons.tsx';
 import '../../panels/terminal/texts.ts';
@@ -127,10 +127,12 @@ function Tools({ controller }: { readonly controller: PresenterController }) {
   const t = useText();
   const isPenOn = usePresenterState(controller, (state) => state.isPenOn);
   const isBlocked = usePresenterState(controller, (state) => state.speaker === 'blocked');
+  const hasFault = useFaults().length > 0;
+  const tools = presenterTools.filter(({ needsFault }) => hasFault || !needsFault);
   return (
     <div className={css.tools} role="toolbar" aria-label={t('presenter.tools')}>
       {isBlocked && <p role="alert">{t('presenter.window.blocked')}</p>}
-      {presenterTools.map((command) => {
+      {tools.map((command) => {
         const Icon = command.icon;
         return (
           <button

@@ -3,6 +3,7 @@ import {
   ChevronLeft,
   ChevronRight,
   Eraser,
+  HeartPulse,
   ListVideo,
   type LucideIcon,
   Maximize,
@@ -25,6 +26,7 @@ import { isComponent } from '../../session/inspection.ts';
 import { isPanelInFront } from '../../session/citation.ts';
 import { stepArchitecture } from '../../architecture/stepping.ts';
 import type { TextCode } from '../../kit/i18n.ts';
+import { runFault } from '../../panels/faults/run-fault.ts';
 import { findOverlay, isArchitectureAlone } from '../../session/canvas.ts';
 import { closeOnCanvas } from '../../session/change-canvas.ts';
 import { isPlaceReady } from '../../session/place.ts';
@@ -49,6 +51,8 @@ export interface PresenterCommand {
   readonly keys: readonly string[];
   /** The page's command that has the same single key: a reader chooses one for both. */
   readonly twin?: string;
+  /** It is offered only while a fault is active. */
+  readonly needsFault?: true;
   readonly run: (controller: PresenterController) => void;
 }
 
@@ -246,6 +250,14 @@ export const presenterTools: readonly PresenterCommand[] = [
     icon: Zap,
     keys: [],
     run: ({ session }) => session.openFaultMenu(ANY_TARGET, window.innerWidth / 3, 96),
+  },
+  {
+    id: 'heal',
+    name: 'fault.healAll',
+    icon: HeartPulse,
+    keys: [],
+    needsFault: true,
+    run: ({ session }) => void runFault(session, { kind: 'heal-all' }),
   },
   presenterCommands.pen,
   presenterCommands.wipe,
