@@ -85,7 +85,7 @@ test('etcd is one card while all its members are healthy', async () => {
   expect(selectedId(page)).toBe('etcd-3');
 
   await crash('etcd-3');
-  await expect(card('etcd, 1 of 3 up: writes are blocked')).toBeVisible();
+  await expect(card('etcd, 1 of 3 up: no quorum')).toBeVisible();
 
   await performAndAdvance(page, { kind: 'heal-all' }, 15_000_000);
   await expect(card(/^etcd$/)).toBeVisible();

@@ -73,7 +73,11 @@ test('a stopped scheduler has no queue, and a paused one gets no new Pods', () =
   run('stop kube-scheduler');
   run('kubectl run later --image=nginx:1.27');
   expect(queued()).toEqual([]);
-  expect(poseNow().etcd.records.map(({ name }) => name)).toEqual(['later']);
+  expect(
+    poseNow()
+      .etcd.records.map(({ name }) => name)
+      .toSorted(),
+  ).toEqual(['later', 'picky']);
   run('heal', 30);
   expect(queued()).toEqual(['picky']);
 });

@@ -72,6 +72,16 @@ test.each<[name: string, before: readonly string[], line: string, words: readonl
     ['main process exits', 'starts a new container in the same Pod', '|restarts: 1|'],
   ],
   [
+    'the node that a request enters by picks the Pod',
+    [
+      `${WEB} -l app=web --overrides='{"spec":{"nodeName":"node-1"}}'`,
+      'kubectl create service nodeport web --tcp=80 --node-port=30080',
+    ],
+    'curl 192.0.2.11:30080',
+    ['NodePort on node-2', '|node-2’s kernel|'],
+  ],
+  ['a node’s name leads to its address', [], 'curl node-1:30080', [/get\Wnodes\W-o\Wwide/]],
+  [
     'a request from a node reaches a Pod while the API is down',
     [SHOP, 'kubectl expose deploy shop --port=80 --cluster-ip=10.96.0.50', 'stop kube-apiserver/cp-1'],
     'ssh node-1 curl -s 10.96.0.50',

@@ -180,17 +180,42 @@ function connectionOf(exchange: Exchange, command: Command): Connection {
   };
 }
 
-function outsideOf(
-  { address, entry, service, isBalanced, isInternal, proxy, cluster }: Connection,
-  t: Translate,
-): readonly Station[] {
+/** The kernel of the node that a request enters by picks the Pod, which may run on another. */
+const isPickedElsewhere = ({ entry, node, service, pod, proxy }: Connection): boolean =>
+  entry !== node && service !== undefined && pod !== undefined && proxy === undefined;
+
+const kernelOf = ({ pod }: Connection, name: string): Station => ({
+  id: 'kernel',
+  symbol: 'kernel',
+  name,
+  ...(pod?.status?.podIP && { note: `→ ${pod.status.podIP}` }),
+});
+
+/** The entry and its own kernel get the same packets. */
+function drawnSectionsOf(connection: Connection): readonly Section[] {
+  const { sections } = connection;
+  return isPickedElsewhere(connection) ? sections.with(1, sections[0] as Section) : sections;
+}
+
+function proxyOf(key: string, cluster: Snapshot, t: Translate): Station {
+  const labels = cluster.get(key)?.metadata.labels;
+  const name = labels?.['app.kubernetes.io/name'] ?? labels?.['app'] ?? key.split('/').at(-1) ?? '';
+  return {
+    id: podId(key),
+    evidence: cluster.evidenceOf(key),
+    symbol: 'swap',
+    name: elide(name, 13),
+    note: t('replay.stream.proxyPod'),
+  };
+}
+
+function outsideOf(connection: Connection, t: Translate): readonly Station[] {
+  const { address, entry, service, isBalanced, isInternal, proxy, cluster } = connection;
   if (entry === '') return [];
   const place = service
     ? t(`replay.stream.${isInternal ? 'clusterIp' : 'nodePort'}`, { node: entry })
     : entry;
   const note = isBalanced ? t('replay.stream.balancer') : place;
-  const labels = cluster.get(proxy ?? '')?.metadata.labels;
-  const name = labels?.['app.kubernetes.io/name'] ?? labels?.['app'] ?? proxy?.split('/').at(-1) ?? '';
   return [
     {
       id: 'entry',
@@ -198,17 +223,10 @@ function outsideOf(
       name: address,
       ...(note !== '' && { note: elide(note, 24) }),
     },
-    ...(proxy
-      ? [
-          {
-            id: podId(proxy),
-            evidence: cluster.evidenceOf(proxy),
-            symbol: 'swap',
-            name: elide(name, 13),
-            note: t('replay.stream.proxyPod'),
-          } as const,
-        ]
+    ...(isPickedElsewhere(connection)
+      ? [kernelOf(connection, t('replay.stream.kernelOf', { node: entry }))]
       : []),
+    ...(proxy ? [proxyOf(proxy, cluster, t)] : []),
   ];
 }
 
@@ -294,17 +312,8 @@ export const networkPicture: Picture = (exchange, command, t) => {
   const colour = pod ? cluster.colourOf(pod) : TONES.bad;
   const terminal = terminalOf(exchange, command, t, colour);
   const through = outsideOf(connection, t);
-  const stations: readonly Station[] =
-    node === ''
-      ? []
-      : [
-          {
-            id: 'kernel',
-            symbol: 'kernel',
-            name: t('replay.stream.kernel'),
-            ...(pod?.status?.podIP && { note: `→ ${pod.status.podIP}` }),
-          },
-        ];
+  const stations =
+    node === '' || isPickedElsewhere(connection) ? [] : [kernelOf(connection, t('replay.stream.kernel'))];
   const target = pod ? podId(key) : DEAD_END;
   return [
     {
@@ -326,7 +335,7 @@ export const networkPicture: Picture = (exchange, command, t) => {
           path: {
             colour,
             isTube: false,
-            sections: connection.sections,
+            sections: drawnSectionsOf(connection),
             target: node === '' ? undefined : target,
             fails: pod === undefined,
             ...legsOf(method, false, status || (isRefused && t('replay.stream.refused'))),

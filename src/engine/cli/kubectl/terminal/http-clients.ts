@@ -27,6 +27,9 @@ const NO_DNS =
 const NOT_A_NODE =
   "kube-orrery: localhost is the terminal's own machine. A NodePort is open on the nodes' addresses, which kubectl get nodes -o wide lists.";
 const LOCAL_NODE_PORT = /(?:^|\/\/)(?:localhost|127\.0\.0\.1):3[0-2]\d{3}(?:\/|$)/;
+const NO_NODE_NAMES =
+  "kube-orrery: the terminal is outside the cluster, and does not resolve this name. A NodePort is open on the nodes' addresses, which kubectl get nodes -o wide lists.";
+const NODE_PORT = /:3[0-2]\d{3}(?:\/|$)/;
 
 const NOT_TYPED =
   'kube-orrery: public files are downloaded only for an https address that you type in the terminal, and not in labs or background jobs.';
@@ -94,8 +97,10 @@ function* carryOut(request: IoRequest, shell: Shell): Step<IoResult | string> {
 
 /** For a request that failed because of where the terminal is. */
 function hintFor(args: readonly string[], { err, status }: ProgramResult): string {
-  if (/Could not resolve host|bad address/.test(err))
-    return args.some((word) => downloadAddressOf(word) !== undefined) ? NOT_TYPED : NO_DNS;
+  if (/Could not resolve host|bad address/.test(err)) {
+    if (args.some((word) => downloadAddressOf(word) !== undefined)) return NOT_TYPED;
+    return args.some((word) => NODE_PORT.test(word)) ? NO_NODE_NAMES : NO_DNS;
+  }
   const isRefused = status === CURL_COULD_NOT_CONNECT || err.includes('Connection refused');
   return isRefused && args.some((word) => LOCAL_NODE_PORT.test(word)) ? NOT_A_NODE : '';
 }

@@ -314,13 +314,18 @@ function predatesFault({ trace, us }: Moment, part: PartId, key: string): boolea
   return active === undefined || trace.objectAt(key, active.sinceUs) !== undefined;
 }
 
+/** The queue is in the process's memory. */
+export function hasNoQueue(moment: Moment): boolean {
+  const { id } = cardOf(moment, componentAt(moment, SCHEDULER), { icon: 'scheduler' }).target;
+  const fault = partFaultOn(moment.trace, moment.us, id);
+  return fault === 'stop' || fault === 'crash' || fault === 'power-off';
+}
+
 export function schedulerOf(moment: Moment): SchedulerView {
   const { t, trace, us } = moment;
   const card = cardOf(moment, componentAt(moment, SCHEDULER), { icon: 'scheduler' });
   const fault = partFaultOn(trace, us, card.target.id);
-  // The queue is in the process's memory.
-  if (fault === 'stop' || fault === 'crash' || fault === 'power-off')
-    return { ...card, queue: [], emptyText: t('scene.noQueue') };
+  if (hasNoQueue(moment)) return { ...card, queue: [], emptyText: t('scene.noQueue') };
   const reason =
     card.note !== undefined && fault !== 'slow'
       ? t('canvas.waiting.schedulerIs', { word: card.note.text })

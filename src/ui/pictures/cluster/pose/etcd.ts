@@ -2,6 +2,8 @@
 
 import { memoizeByIdentity } from '../../../../base/collections/memo.ts';
 import { jsonEqual, type KubeObject } from '../../../../kube/json/value.ts';
+import { isPodActive } from '../../../../kube/pods/pod-status.ts';
+import { isSystemObject } from '../../../../kube/relations/app.ts';
 import { endsOfFault } from '../../../../protocol/fault.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import type { Translate } from '../../../kit/i18n.ts';
@@ -25,8 +27,10 @@ import { plain, usualFields } from '../../../story/poses/fields.ts';
 import { shortLabels } from '../../../story/poses/names.ts';
 import { appsOf } from '../../../story/poses/pose-of.ts';
 import { RecordTrees } from '../../../story/poses/records.ts';
-import { cardOf, componentAt } from './components.ts';
+import { cardOf, componentAt, hasNoQueue } from './components.ts';
 import { labelOf, type Moment } from './moment.ts';
+
+const UNQUEUED_MAX = 3;
 
 const ROLES = ['leads', 'follows', 'votes', 'waits', 'outside', 'cut'] as const;
 const FIELDS_MAX = 3;
@@ -65,7 +69,7 @@ function quorumNoteOf(
   if (canWrite) return { text: count, tone: working < voters ? 'warning' : 'plain' };
   return isElecting
     ? { text: count + t('canvas.members.electing'), tone: 'warning' }
-    : { text: count + t('canvas.members.noWrites'), tone: 'bad' };
+    : { text: count + t('canvas.members.noQuorum'), tone: 'bad' };
 }
 
 /** The start of a UID is enough to recognize it. */
@@ -103,6 +107,15 @@ function fieldsOf(moment: Moment, key: string, object: KubeObject): readonly Fie
   ];
 }
 
+/** Without the scheduler's queue, a Pod that has no node can be seen only as its record. */
+function unqueuedOf(moment: Moment): readonly string[] {
+  const waiting = (moment.pods.get('') ?? []).filter(
+    ({ object }) => isPodActive(object) && !isSystemObject(object),
+  );
+  if (waiting.length === 0 || !hasNoQueue(moment)) return [];
+  return waiting.slice(-UNQUEUED_MAX).map(({ view }) => view.key);
+}
+
 function recordsOf(moment: Moment): readonly RecordView[] {
   const { unfolded, featured, cluster, t, focus } = moment;
   // A write to a Pod should arrive at its record.
@@ -110,7 +123,10 @@ function recordsOf(moment: Moment): readonly RecordView[] {
     focus?.passed?.includes(ETCD) && !asLessonStep(focus.step)?.hasEvidence && !playsInside(focus.step)
       ? unfolded.pods
       : [];
-  const subjects = unfolded.records.length > 0 ? unfolded.records : [...featured, ...written];
+  const subjects =
+    unfolded.records.length > 0
+      ? unfolded.records
+      : [...new Set([...unqueuedOf(moment), ...featured, ...written])];
   const stored = subjects.flatMap((key) => {
     const object = cluster.index.get(key);
     return object ? [{ key, object }] : [];
