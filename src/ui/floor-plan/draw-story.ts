@@ -2,7 +2,7 @@
 import { memoizeRecent } from '../../base/collections/memo.ts';
 import { row } from '../diagram/box.ts';
 import { elbowBetween } from '../diagram/elbow.ts';
-import { bottomOf, centreOf, encloses, inflate, type Rect, rect } from '../diagram/geometry.ts';
+import { bottomOf, centreOf, encloses, inflate, point, type Rect, rect } from '../diagram/geometry.ts';
 import { FLOOR, type Scale, SMALL, TONES } from '../shapes/basics.ts';
 import type { Drawing, Sketch } from '../shapes/sketch.ts';
 import { type FloorLayout, layOutStory } from './layout.ts';
@@ -62,16 +62,10 @@ function drawIdleWires(
         : { width: 1.4 };
     const x = Math.max(server.x + 18, centreOf(at).x);
     const [near, far] = at.y < server.y ? [bottomOf(at), server.y] : [at.y, bottomOf(server)];
-    sketch.wire(
-      `wire:${place.id}`,
-      isBeside
-        ? elbowBetween(at, middle, 'sideways')
-        : [
-            { x, y: near },
-            { x, y: far },
-          ],
-      look,
-    );
+    const path = isBeside ? elbowBetween(at, middle, 'sideways') : [point(x, near), point(x, far)];
+    sketch.wire(`wire:${place.id}`, path, look);
+    // A label there would say that something gets through.
+    if (place.isCutOff) drawer.keepLabelsOff(path);
   }
 }
 

@@ -79,6 +79,7 @@ export class WireDrawer {
   readonly #boxes: readonly Rect[];
   readonly #marks: Rect[];
   readonly #paths: Path[] = [];
+  readonly #unlabelled: Path[] = [];
   /** The turns that have got a number. */
   readonly #numbered: (number | undefined)[] = [];
 
@@ -93,6 +94,11 @@ export class WireDrawer {
 
   rectOf(end: End | undefined): Rect | undefined {
     return end?.map((id) => this.#sketch.items.find((item) => item.id === id)?.rect).find(Boolean);
+  }
+
+  /** Messages may cross this wire, but their labels keep off it. */
+  keepLabelsOff(path: Path): void {
+    this.#unlabelled.push(path);
   }
 
   #obstaclesFor(ends: readonly Rect[]): Obstacles {
@@ -114,8 +120,9 @@ export class WireDrawer {
     clear: readonly Point[],
     obstacles: Obstacles,
   ): void {
+    const avoided = { ...obstacles, wires: [...obstacles.wires, ...this.#unlabelled] };
     for (const box of boxes) {
-      const { at, isFree } = placeLabel(box, path, share, clear, obstacles, this.#sketch.area);
+      const { at, isFree } = placeLabel(box, path, share, clear, avoided, this.#sketch.area);
       if (!isFree) continue;
       this.#sketch.label(id, box, centreOf(at));
       this.#marks.push(at);
