@@ -1,15 +1,20 @@
 /** The last step: the verdict, and what waits. */
-import type { App } from '../../../kube/relations/app.ts';
+import { isPodReady } from '../../../kube/pods/pod-status.ts';
+import { type App, isSystemObject } from '../../../kube/relations/app.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import { countOf, type Fact } from '../../../protocol/cited-text.ts';
+import { stored } from '../../../protocol/evidence.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import { backlogOf, podVariablesOf } from './backlog.ts';
 import { Health, isPlaneNeed, type PlaneNeed } from './health.ts';
 import type { Impact } from './impact.ts';
 import { citedNodeOf, type Incident, isInPlane } from './incident.ts';
+import { podsAt } from './node/site.ts';
 import { subjectViewOf } from './opening.ts';
 import { isHindrance, trialRecord, TRIALS } from './plane-shots.ts';
 import { CREATE_COMMANDS, predicted } from './predicted.ts';
-import { partsWith } from './roles.ts';
+import { partsWith, roleOf } from './roles.ts';
 import { servedOf } from './served.ts';
 import { caption, type Named } from './texts.ts';
 import {
@@ -47,14 +52,25 @@ function verdictOf(impact: Impact, reactions: readonly Shot[]): Named<'verdict'>
   return harmless === 'absorbed' && reactions.some(isChange) ? 'failover' : harmless;
 }
 
+/** A node's Pods that were Ready before the fault, and are not Ready again yet. */
+function unreadyCountOf({ trace, action }: Incident, node: string, us: number): Fact<number> {
+  const unready = podsAt(trace, us).filter(({ key, object }) => {
+    const before = trace.objectAt(key, action.atUs - 1)?.object as Pod | undefined;
+    const isOwn = object.spec.nodeName === node && !isSystemObject(object);
+    return isOwn && before !== undefined && isPodReady(before) && !isPodReady(object);
+  });
+  return countOf(unready.map(({ key, object }) => stored(key, object)));
+}
+
 function verdictShot(
-  { trace }: Incident,
+  incident: Incident,
   impact: Impact,
   own: Named<'verdict'>,
   timing: ReturnType<typeof timingOf>,
   reactions: readonly Shot[],
   t: Translate,
 ): Shot {
+  const { trace, parts } = incident;
   const { us, outages } = impact;
   const name = own === 'recovered' && impact.faultCount > 0 ? 'partly' : own;
   const flapped = shotAbout(reactions, 'unknown')?.what.params?.['node'];
@@ -66,7 +82,11 @@ function verdictShot(
     tone: isGood ? 'good' : isBad ? 'bad' : 'warning',
   };
   return {
-    ...caption(`${name}.end`, `${name}.end`, { node: citedNodeOf(trace, node, us) }),
+    ...caption(`${name}.end`, `${name}.end`, {
+      node: citedNodeOf(trace, node, us),
+      ...(name === 'flapped' && { unready: unreadyCountOf(incident, node, us) }),
+      ...(name === 'failover' && { isApiHit: parts.some((part) => roleOf(part) === 'apiserver') }),
+    }),
     atUs: us,
     chapter: 'outcome',
     picture: { outages, verdict },
@@ -194,13 +214,15 @@ export function closingShot(
   if (isPlaneNeed(name)) return outageShot(incident, impact, [name, app], shot, t);
   const caughtUp = name === 'recovered' && caughtUpShot(incident, shot);
   if (caughtUp) return caughtUp;
+  // After a node was NotReady, the footer counts the Ready Pods instead.
+  const hasLanes = name !== 'flapped' && lanes.some(({ end }) => !end || !timingOf(end.afterInUs).isSoon);
   const picture = {
     ...subjectViewOf(incident),
     ...(name === 'absorbed' && leaderView(incident, impact, t)),
     // The gauge measures a path, so that stays.
     ...(impact.harmless === 'slower' && slow),
     ...shot.picture,
-    lanes: lanes.every(({ end }) => end && timingOf(end.afterInUs).isSoon) ? [] : lanes,
+    lanes: hasLanes ? lanes : [],
     gauge: given.outage ? undefined : CLOSING_GAUGES[impact.harmless],
   };
   return { ...shot, picture };

@@ -22,6 +22,7 @@ import { podsAt, siteOf } from './node/site.ts';
 import { nodeShots, withTakersFirst } from './node/story.ts';
 import { openingOf } from './opening.ts';
 import { planeReactions } from './plane-reactions.ts';
+import type { Named } from './texts.ts';
 import { trialShots } from './trial.ts';
 import { type Shot, shotAbout, type View } from './view.ts';
 
@@ -84,6 +85,12 @@ function followedAppOf(
   return mainAppOf(trace, isRepair ? us : action.atUs - 1);
 }
 
+/** The steps that the Outcome makes unnecessary, because it says the same. */
+function repeatedBy({ fault }: Incident, closing: Shot): readonly Named<'what'>[] {
+  if (shotAbout([closing], 'caught-up')) return ['resumed'];
+  return fault.kind === 'power-off' && shotAbout([closing], 'flapped.end') ? ['unknown', 'ready'] : [];
+}
+
 /** The fault, the reactions that the trace has, what a new request would meet, and the verdict. */
 function clusterShots(incident: Incident, t: Translate): readonly Shot[] {
   const { isRepair } = incident;
@@ -96,9 +103,8 @@ function clusterShots(incident: Incident, t: Translate): readonly Shot[] {
   const app = followedAppOf(incident, last, waited);
   const closing = closingShot(incident, last, app, middle, t);
   const { service } = closing.picture as View;
-  // An Outcome about the Pods that have waited says by itself that they run.
-  const repeated = shotAbout([closing], 'caught-up') && shotAbout(middle, 'resumed');
-  return [openingOf(incident, t), ...middle.filter((shot) => shot !== repeated), closing].map(
+  const repeated = repeatedBy(incident, closing).map((name) => shotAbout(middle, name));
+  return [openingOf(incident, t), ...middle.filter((shot) => !repeated.includes(shot)), closing].map(
     (shot): Shot => {
       // Nothing fails over when what was stopped is back.
       const chapter = isRepair && shot.chapter === 'takeover' ? 'recovery' : shot.chapter;

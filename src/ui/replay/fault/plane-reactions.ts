@@ -76,8 +76,10 @@ function failoverShots(
   }
   const [first] = requestsTo(server);
   const flows = hopFlows(first, { verb: t('replay.fault.reconnect'), turn: 0 });
+  // Of all that a lost machine causes, one hung connection does not need two steps.
+  const isTopic = isSilent && fault.kind !== 'power-off';
   return [
-    ...(isSilent ? [hungShot('stalled', atUs - Math.round(afterInUs / 3))] : []),
+    ...(isTopic ? [hungShot('stalled', atUs - Math.round(afterInUs / 3))] : []),
     {
       ...caption('balanced', isSilent ? 'silent' : 'balanced', {
         name: params.name,
@@ -95,7 +97,8 @@ function failoverShots(
 function balancerShots(incident: Incident, t: Translate): readonly Shot[] {
   const { trace, action, endUs, link } = incident;
   const [client, health] = [clientOf(incident), new Health(trace, endUs)];
-  if (client === undefined || !partsWith(trace, 'apiserver').some((one) => health.works(one))) return [];
+  // While no replica can reach etcd, a reconnection helps nobody.
+  if (client === undefined || health.outages([]).some(({ need }) => need === 'store')) return [];
   const lost = new Health(trace, action.atUs - 1).serverOf(client) ?? '';
   const atUs = turnOf(incident, (us) => (new Health(trace, us).serverOf(client) ?? lost) !== lost);
   const isSpared = atUs === undefined && health.works(lost) && (!link || health.reaches(client));

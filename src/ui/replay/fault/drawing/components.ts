@@ -192,6 +192,14 @@ function notesOf(context: Context, tier: Tier): readonly Note[] {
   return count < parts.length ? [up, ...named] : named;
 }
 
+/** Beside other control plane machines, one would expect a standby to take over. */
+function onlyReplicaNoteOf({ trace, us, health, fold, t }: Context, tier: Tier): readonly Note[] {
+  const [part, standby] = partsWith(trace, tier);
+  if (part === undefined || standby !== undefined || health.works(part)) return [];
+  if (partsWith(trace, 'apiserver').length < 2 || fold > 2) return [];
+  return [{ text: t('replay.fault.onlyReplica', { machine: machineOf(trace, us, part) }), tone: 'warning' }];
+}
+
 /** Beside a verdict: what the component cannot do. */
 function outageNoteOf({ verdict, outages = [], t }: Context, tier: Tier): readonly Note[] {
   const lacks = (need: string) => outages.some((outage) => outage.need === need);
@@ -287,7 +295,11 @@ function componentBox(context: Context, tier: Tier, isOpen: boolean, width: numb
   const trouble = parts.length === 1 ? troubleOf(context, parts[0] ?? '') : undefined;
   const hasCards = hasReplicaCards(context, tier);
   const title = titleOf(context, tier, isOpen);
-  const said = [...(hasCards ? [] : notesOf(context, tier)), ...outageNoteOf(context, tier)];
+  const said = [
+    ...(hasCards ? [] : notesOf(context, tier)),
+    ...onlyReplicaNoteOf(context, tier),
+    ...outageNoteOf(context, tier),
+  ];
   const inner = Math.max(title.width, width - 2 * scale.padding, said.length > 0 ? scale.label * 7.5 : 0);
   const notes = said.map((note) =>
     note.tone === 'plain' && !note.icon
