@@ -13,6 +13,7 @@ import {
 import type { Density, FloorPicture, PlaceContents } from './picture.ts';
 
 export const FOOTER = 'footer';
+const MORE_NODES = 'more-nodes';
 const FLOOR_PADDING = 6;
 const GAP = 6;
 /** On a phone, wires between the nodes and kube-apiserver pass the controllers here. */
@@ -130,6 +131,15 @@ class Planner {
     return selects.filter((select) => this.weightOf(select) > 0);
   }
 
+  /** Empty if every node is drawn. */
+  moreNodes(width: number): readonly Slot[] {
+    const { nodes } = this;
+    const boxes = this.pictures.map((one) =>
+      one.moreNodes?.(nodes.flatMap((select) => select(one)?.id ?? [])),
+    );
+    return boxes.some(Boolean) ? [this.measured(MORE_NODES, boxes, width, 0)] : [];
+  }
+
   /** Returns the height that it takes. */
   footer(area: Rect): number {
     const boxes = this.pictures.map(({ footer }) => footer?.(area.width));
@@ -206,7 +216,11 @@ function layOutWide(planner: Planner, body: Rect): number {
   const nodes = planner.nodes.map(
     (select) => [gap, right - nodesWidth, [planner.slot(select, nodesWidth)]] as const,
   );
-  const nodesHeight = putRows(planner, nodes, body);
+  const nodesHeight = putRows(
+    planner,
+    [...nodes, [gap, right - nodesWidth, planner.moreNodes(nodesWidth)]],
+    body,
+  );
   const level = planner.rects.get(server.id) ?? body;
   const height = Math.max(client.height, label * 4);
   planner.put([client], body.x, { y: level.y + (level.height - height) / 2, height });
@@ -258,6 +272,7 @@ function layOutBesidePanel(planner: Planner, body: Rect): number {
     planner,
     [
       ...nodes.map((select) => [gap, nodesLeft, [planner.slot(select, nodesWidth)]] as const),
+      [gap, nodesLeft, planner.moreNodes(nodesWidth)],
       [{ height: label * 3, weight: 0 }, nodesLeft, users],
     ],
     body,
@@ -298,6 +313,7 @@ function layOutNarrow(planner: Planner, body: Rect): number {
       ],
       [lane, inner.x, lower],
       ...nodeRows.map((slots, i) => [i === 0 ? outlet : gap, inner.x, slots] as const),
+      [{ height: 0, weight: 0 }, inner.x, planner.moreNodes(inner.width)],
       [lane, inner.x, planner.row([(one) => one.users], inner.width)],
     ],
     inner,

@@ -56,6 +56,8 @@ export interface FloorPicture {
   readonly scheduler: PlaceContents;
   /** The same nodes in the same order, in all pictures of a story. */
   readonly nodes: readonly PlaceContents[];
+  /** Counts the nodes that are left out, given the IDs of those that are drawn. */
+  readonly moreNodes?: (drawn: readonly string[]) => Box | undefined;
   readonly users?: PlaceContents | undefined;
   /** A verdict or a gauge, across the whole width. */
   readonly footer?: ((width: number) => Box | undefined) | undefined;

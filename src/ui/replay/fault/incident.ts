@@ -31,7 +31,7 @@ export interface Focus {
   readonly fault?: Fault;
 }
 
-const NODES_MAX = 3;
+export const NODES_MAX = 4;
 
 /** The nodes that a picture has room for: its own, and then workers before the control plane's. */
 export function shownNodesOf(

@@ -24,4 +24,6 @@ export interface Context extends FaultSubject, View, Density {
   readonly opened: readonly Tier[];
   /** The stops of all flows in the story. */
   readonly visited: ReadonlySet<string>;
+  /** The most Pods of the followed app that one node has in the story. */
+  readonly podsPerNode: number;
 }

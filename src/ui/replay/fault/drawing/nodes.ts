@@ -1,11 +1,12 @@
 /** The nodes with their Pods as the runtime has them, and whoever sends requests to those. */
+import { groupBy } from '../../../../base/collections/group-by.ts';
 import { isPodReady } from '../../../../kube/pods/pod-status.ts';
 import { appOf, isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
-import { type Cited, stored } from '../../../../protocol/evidence.ts';
+import { type Cited, counted, stored } from '../../../../protocol/evidence.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import { machineFaultOn, partFaultOn } from '../../../cluster-model/components/part-fault.ts';
-import { type Box, type Child, column, firstFitting, row, SPACER } from '../../../diagram/box.ts';
+import { type Box, type Child, column, firstFitting, row, SPACER, wrapped } from '../../../diagram/box.ts';
 import type { PlaceContents } from '../../../floor-plan/picture.ts';
 import {
   bold,
@@ -39,6 +40,7 @@ import { versionAt } from '../versions.ts';
 import { NETWORK, NEW_POD, SERVICE, USERS } from '../view.ts';
 import { type Context, WORK_CUE } from './context.ts';
 import { listsBox, probesBox, rulesBox } from './mechanisms.ts';
+import { isCell, podCells } from './pod-cells.ts';
 import { cardPaint, faultNote, troubleOf } from './states.ts';
 
 const processOf = ({ parts }: Context, key: string): PartId | undefined =>
@@ -107,12 +109,16 @@ const podNameBox = (pod: Pod, look: PodLook, size: number, width: number): Box =
       : clipped(appOf(pod).name, size, width, podInk(look), true),
   );
 
+const stateTextOf = ({ t }: Context, { state }: PodLook): string =>
+  t(`replay.node.${state === 'ready' ? 'running' : 'down'}.label`);
+
 function openPod(context: Context, entry: CitedPod, width: number): Box {
-  const { scale, t, fold } = context;
+  const { scale, fold } = context;
   const look = lookOf(context, entry);
   const note = podNoteOf(context, entry.key);
-  const state = t(`replay.node.${look.state === 'ready' ? 'running' : 'down'}.label`);
-  const status = note ? noteBox(note, scale.label) : word(state, scale.label, podInk(look));
+  const status = note
+    ? noteBox(note, scale.label)
+    : word(stateTextOf(context, look), scale.label, podInk(look));
   const options = {
     width,
     height: fold > 0 ? 0 : scale.label * 3.4,
@@ -131,22 +137,30 @@ function openPod(context: Context, entry: CitedPod, width: number): Box {
   );
 }
 
-function openTray(context: Context, pods: readonly CitedPod[], width: number): Box {
+/** A cell has no room for its state, so that follows the cells that share it. */
+function openCells(context: Context, entries: readonly CitedPod[], width: number): Box {
+  const pods = entries.map((entry) => ({
+    ...podViewOf(entry, 'subject', context.cluster),
+    ...lookOf(context, entry),
+  }));
+  const boxes = [...groupBy(pods, (pod) => stateTextOf(context, pod))].flatMap(([state, group]) => [
+    ...podCells(context, group),
+    row({ padding: [0, 4] }, word(state, context.scale.label)),
+  ]);
+  return wrapped(width, 4, boxes);
+}
+
+function openTray(context: Context, all: readonly CitedPod[], width: number): Box {
   const { scale, trial, site, t } = context;
+  const cells = all.filter((entry) => isCell(context, entry) && !podNoteOf(context, entry.key));
+  const pods = all.filter((entry) => !cells.includes(entry));
   const unborn = site?.subject === 'node' && trial;
   const shown = pods.slice(0, (width < scale.label * 25 ? 2 : 3) - Number(Boolean(unborn)));
   const hidden = pods.slice(shown.length);
   const more = hidden.length > 0 && centred({}, countWord('+', hidden, scale.label));
   const each =
     (width - 8 - (more ? more.width + 4 : 0)) / Math.max(1, shown.length + Number(Boolean(unborn))) - 4;
-  return row(
-    {
-      id: partId(`process/${site?.node}`),
-      grow: 1,
-      gap: 4,
-      padding: 4,
-      paint: TRAY_SURFACE,
-    },
+  const cards: readonly Child[] = [
     ...shown.map((entry) => openPod(context, entry, each)),
     more,
     unborn &&
@@ -162,10 +176,13 @@ function openTray(context: Context, pods: readonly CitedPod[], width: number): B
         bold(t('replay.node.trial.label', { kind: 'Pod' }), scale.label),
         noteBox(unborn, scale.label),
       ),
-    pods.length === 0 &&
+    all.length === 0 &&
       !unborn &&
       centred({ grow: 1, padding: 6 }, word(t('replay.fault.noPods'), scale.label, 'var(--t2)')),
-  );
+  ];
+  const tray = { id: partId(`process/${site?.node}`), grow: 1, gap: 4, padding: 4, paint: TRAY_SURFACE };
+  if (cells.length === 0) return row(tray, ...cards);
+  return column(tray, openCells(context, cells, width - 8), cards.some(Boolean) && row({ gap: 4 }, ...cards));
 }
 
 const findingBox = (note: Note, size: number, width: number): Box =>
@@ -246,7 +263,7 @@ function openBody(context: Context, node: string, width: number): readonly Child
 function foldedBody(context: Context, node: string, width: number): readonly Child[] {
   const { cluster, scale, fold, visited, site, app, featured, t } = context;
   const apps = new Set(site?.subject === 'node' ? site.pods.map(({ object }) => appOf(object).id) : []);
-  const pods = podsOn(context, node).map((entry): PodView => {
+  const viewOf = (entry: CitedPod): PodView => {
     const isFresh = isNews(context, entry) && isPodReady(entry.object);
     const isFeatured = featured?.keys.includes(entry.key) === true;
     const isMain = site === undefined && appOf(entry.object).id === app?.id;
@@ -258,13 +275,21 @@ function foldedBody(context: Context, node: string, width: number): readonly Chi
           : 'other';
     const tag = isFresh ? t('replay.node.new.label') : isFeatured ? featured?.tag : undefined;
     return { ...podViewOf(entry, role, cluster), ...lookOf(context, entry), status: '', tag };
-  });
+  };
+  const all = podsOn(context, node);
+  const cells = podCells(context, all.filter((entry) => isCell(context, entry)).map(viewOf));
+  const pods = all.filter((entry) => !isCell(context, entry)).map(viewOf);
   const evidence = cluster.evidenceOf(`nodes/${node}`);
   const view = { name: node, evidence, pods, notes: [], isSubject: false, order: 0, othersLabel: 'Pod' };
   // Beside an open node there is no room for large names.
   const size = site === undefined && fold === 0 ? scale.subject : scale.label;
   const style = { scale: { ...scale, subject: size }, width, cellSize: 0, cue: WORK_CUE };
-  return [podsTray(view, fold > 2 ? 'card' : fold > 0 ? 'open' : 'full', width, style)];
+  const tray = podsTray(view, fold > 2 ? 'card' : fold > 0 ? 'open' : 'full', width, style);
+  if (cells.length === 0) return [tray];
+  return [
+    column({ grow: 1, padding: 4, paint: TRAY_SURFACE }, wrapped(width - 8, 4, cells)),
+    pods.length > 0 && tray,
+  ];
 }
 
 function nodeBox(context: Context, node: string, isOpen: boolean, width: number): Box {
@@ -299,6 +324,7 @@ export function nodePlace(context: Context, node: string): PlaceContents {
   const isMeant = ({ key, object }: Entry) =>
     visited.has(podId(key)) ||
     featured?.keys.includes(key) === true ||
+    isCell(context, { key, object }) ||
     (!site && appOf(object).id === app?.id);
   const isOpen = node === (site?.node ?? (nodes.length === 1 ? nodes[0] : undefined));
   const isUsed =
@@ -312,6 +338,18 @@ export function nodePlace(context: Context, node: string): PlaceContents {
     isCutOff: isSilentAt(trace, us, node),
     draw: (width) => nodeBox(context, node, isOpen, width),
   };
+}
+
+export function moreNodesBox({ trace, us, scale, t }: Context, drawn: readonly string[]): Box | undefined {
+  const hidden = trace
+    .objectsAt(us, 'nodes/')
+    .filter(({ key }) => !drawn.includes(nodeId(key.slice('nodes/'.length))))
+    .map(({ key }) => ({ evidence: evidenceAt(trace, key, us) }));
+  if (hidden.length === 0) return undefined;
+  return centred(
+    { evidence: counted(hidden) },
+    word(t('replay.moreNodes', { n: hidden.length }), scale.label),
+  );
 }
 
 function usersBox(context: Context, width: number): Box {

@@ -14,14 +14,15 @@ import { podId } from '../../../shapes/things/pod.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { clusterAt } from '../../parts/places.ts';
 import { Health } from '../health.ts';
-import { shownNodesOf } from '../incident.ts';
+import { NODES_MAX, shownNodesOf } from '../incident.ts';
 import { cardOf, nodeOf, partsWith, roleOf } from '../roles.ts';
 import { versionAt } from '../versions.ts';
 import { type Flow, NETWORK, NEW_POD, SERVICE, TIERS, USERS, type View } from '../view.ts';
 import { BALANCER, clientPlace, componentPlace, hasReplicaCards } from './components.ts';
 import type { Context, FaultSubject } from './context.ts';
 import { footerBox } from './gauges.ts';
-import { nodePlace, usersPlace } from './nodes.ts';
+import { moreNodesBox, nodePlace, usersPlace } from './nodes.ts';
+import { podsPerNodeOf } from './pod-cells.ts';
 import { linkStateOf } from './states.ts';
 
 export type { FaultSubject } from './context.ts';
@@ -109,8 +110,10 @@ function linksOf(context: Context): readonly NotedLink[] {
   ];
 }
 
-function pictureOf(context: Context, nodes: readonly string[]): FloorPicture {
-  const { flows = [], isNarrow, isBesidePanel } = context;
+/** `ranked` begins with the nodes that matter most. */
+function pictureOf(context: Context, ranked: readonly string[]): FloorPicture {
+  const { flows = [], isNarrow, isBesidePanel, fold } = context;
+  const nodes = ranked.slice(0, NODES_MAX - Number(isNarrow || fold > 1)).toSorted(compareNames);
   return {
     client: clientPlace(context),
     etcd: componentPlace(context, 'etcd'),
@@ -118,6 +121,7 @@ function pictureOf(context: Context, nodes: readonly string[]): FloorPicture {
     controllers: componentPlace(context, 'controllers'),
     scheduler: componentPlace(context, 'scheduler'),
     nodes: nodes.map((node) => nodePlace(context, node)),
+    moreNodes: (drawn) => moreNodesBox(context, drawn),
     users: usersPlace(context),
     footer: (width) => footerBox(context, width),
     links: linksOf(context),
@@ -147,13 +151,11 @@ export function faultPictures(
     ...(site ? [site.node, ...site.peers] : []),
     ...[...visited].filter((stop) => /^(?:kubelet|network)$/.test(roleOf(stop))).map(nodeOf),
   ];
-  const nodes = shownNodesOf(
-    { ...subject, nodes: [...subject.nodes, ...named] },
-    steps.at(-1)?.us ?? 0,
-  ).toSorted(compareNames);
+  const nodes = shownNodesOf({ ...subject, nodes: [...subject.nodes, ...named] }, steps.at(-1)?.us ?? 0);
+  const podsPerNode = Math.max(0, ...steps.map(({ us, view }) => podsPerNodeOf(trace, us, view.app)));
   return steps.map(({ us, view }) => {
     const state = lazy(() => ({ cluster: clusterAt(trace, us), health: new Health(trace, us) }));
     return (density) =>
-      pictureOf({ ...subject, ...view, ...density, ...state(), us, t, opened, visited }, nodes);
+      pictureOf({ ...subject, ...view, ...density, ...state(), us, t, opened, visited, podsPerNode }, nodes);
   });
 }

@@ -6,6 +6,7 @@ import { isWatchEvent } from '../../../cluster-model/objects/writes.ts';
 import { podId } from '../../../shapes/things/pod.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { Health } from '../health.ts';
+import { NODES_MAX } from '../incident.ts';
 import { hopFlows, hopsOf, inTurns, writeFlows, writesOf, type WriteVerb } from '../observed.ts';
 import {
   clientCommandOf,
@@ -175,7 +176,7 @@ function observedFlows(site: Site, call: Call, stage: Stage, us: number): readon
   // Each of the other nodes that are drawn sends its own.
   if (from === 'peers' && site.peers.length > 1)
     return site.peers
-      .slice(0, 2)
+      .slice(0, NODES_MAX - 1)
       .flatMap((peer) => observedFlows({ ...site, peers: [peer] }, call, stage, us));
   const fate = FATES[tone];
   if (name === 'probe') return [probeFlow(site, call, us)];

@@ -1,10 +1,11 @@
 /** The steps of a fault on a worker node or the Pod network. The last one carries the verdict. */
+import type { App } from '../../../../kube/relations/app.ts';
 import { citedText } from '../../../../protocol/cited-text.ts';
 import { observed } from '../../../../protocol/evidence.ts';
 import { isOnLink } from '../../../../protocol/fault.ts';
 import type { Note } from '../../../shapes/poses/pose.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
-import { biggestAppOf } from '../app.ts';
+import { biggestAppOf, mainAppOf } from '../app.ts';
 import { Health } from '../health.ts';
 import { compareTrips, renewalsOf } from '../latency.ts';
 import { machineChangeOf } from '../../../cluster-model/objects/machines.ts';
@@ -95,6 +96,13 @@ function trialRecordOf(site: Site, us: number): TrialRecord {
   };
 }
 
+/** The app of a node that is lost, returns or joins. */
+function followedAppOf({ trace, action, subject, isRepair, lostNode, pods, waiting }: Site): App | undefined {
+  if (lostNode !== undefined) return biggestAppOf(pods);
+  if (subject !== 'node' || !isRepair) return undefined;
+  return biggestAppOf([...pods, ...waiting]) ?? mainAppOf(trace, action.atUs - 1);
+}
+
 function viewOf(site: Site, stage: Stage, us: number, mark: Note | undefined): View {
   const { fault, link, agent, node, pods, trace } = site;
   const {
@@ -121,7 +129,7 @@ function viewOf(site: Site, stage: Stage, us: number, mark: Note | undefined): V
   return {
     ...rest,
     uids,
-    app: site.lostNode === undefined ? undefined : biggestAppOf(pods),
+    app: followedAppOf(site),
     flows: flowsOf(site, { ...stage, uids }, us),
     records: [...records, ...(trial ? [trialRecordOf(site, us)] : [])],
     ...(trial && { trial: { ...trial, evidence: trialEvidenceOf(site, us) } }),
