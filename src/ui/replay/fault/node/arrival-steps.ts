@@ -64,6 +64,21 @@ function takingSteps(site: Site): readonly Step[] {
   return [...stepOf('bound', bound, binding, SETTLE_IN_US / 10), ...stepOf('started', started, start, 0)];
 }
 
+/** The node takes no Pod, so the answer is that the others stay. */
+function joinedStep(site: Site, atUs: number): Step {
+  const { trace, node } = site;
+  const script = new Script(site);
+  const staying = podsAt(trace, atUs).filter(
+    ({ object }) => object.spec.nodeName !== node && isPodReady(object) && !isSystemObject(object),
+  );
+  const stage = {
+    records: [nodeKeyOf(node)],
+    featured: { keys: keysOf(staying), tag: script.label('stays') },
+  };
+  const n = countOf(staying.map(({ key, object }) => stored(key, object)));
+  return script.step('joined', ['outcome', atUs], stage, ['joined', 'good'], { n });
+}
+
 function closingStep(site: Site, atUs: number): Step {
   const { trace, node } = site;
   const [script, { bound, started }] = [new Script(site), takenOf(site)];
@@ -82,7 +97,7 @@ function closingStep(site: Site, atUs: number): Step {
   const isStopped = new Health(trace, atUs).outages([]).some(({ need }) => need === 'schedule');
   return left.length > 0
     ? script.step('no-help', when, stage, ['no-help', 'warning'], { pending, isStopped })
-    : script.step('joined', when, stage, ['joined', 'good']);
+    : joinedStep(site, atUs);
 }
 
 /** The scheduler does not wait for the NoExecute taint to go, so the report then comes before the end of the recovery. */
