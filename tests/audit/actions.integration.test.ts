@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import type { Action } from '../../src/protocol/action.ts';
 import { textsOf } from '../../src/ui/diagram/testing/frame-problems.ts';
+import { countHits, segmentsOf } from '../../src/ui/diagram/wiring.ts';
 import { loadCatalog } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
 import { actionStory } from '../../src/ui/replay/action-story.ts';
 import { type Improvisation, IMPROVISATIONS, improvise } from '../../src/ui/replay/testing/improvisations.ts';
 import { storyProblems } from '../../src/ui/scene/testing/story-problems.ts';
+import { nodeId } from '../../src/ui/shapes/things/node.ts';
 import { auditPictures, problemsOf, storyPicturesOf } from './held-frames.ts';
 
 await loadCatalog('zh-CN');
@@ -70,6 +72,13 @@ describe('every kind of action has a story with an ending', () => {
 
 /** `.*` stays within a step, and `[^]*` goes on to later ones. */
 const STORIES: Readonly<Partial<Record<Name, RegExp>>> = {
+  'plane-machine-off': /^.*\n.*\n.*reconnects(?!.*health check).*\nThe API still works.*\[done\]$/,
+  'plane-machine-off-flapping':
+    /^.*\n.*\n.*reconnects.*\nThe API still works.*leave out 3 of its Pods.*7 of 10 Ready.*\[done\]$/,
+  'plane-machines-off': /^(?![^]*reconnect)(?:.*only replica, on cp-1){2}[^]*node-4.*\[waits\]$/,
+  'kubelet-of-four': /^.*node-1.*node-2.*node-3.*node-4.*\n(?:.*\| heartbeat){3}/,
+  'scheduler-of-six': /node-4.*\+2 nodes/,
+  'add-node-ten-pods': /\nPods do not move to node-4: the 10 running(?:.*?\| stays){10}.*\[done\]$/,
   'api-down':
     /^You stop(?!.*clients).*\n.*\napi keeps running.*Service api(?!.*new Pods wait).*3 of 3 Ready.*Users.*would arrive.*\[waits\]$/,
   'api-down-at-once': /^You stop all 3 replicas of kube-apiserver\./,
@@ -86,7 +95,7 @@ const STORIES: Readonly<Partial<Record<Name, RegExp>>> = {
   'kubelets-stopped': /on 2 machines.*node-1 kubelet:.*node-2 kubelet:/,
   'two-faults': /Several nodes are out of service.*\[waits\]$/,
   'off-all-workers': /\nNo node is Ready, so no Pod is evicted.*0 of 3 Ready.*\[waits\]$/,
-  'add-node': /registers.*\n.*is Ready.*\n.*no Pod was waiting.*\[done\]$/,
+  'add-node': /registers.*\n.*is Ready.*\nPods do not move to node-4: the 3 running Pods.*stays.*\[done\]$/,
   'add-node-for-pod':
     /registers.*\n.*is Ready.*\nFilter: feed.*\n.*binds.*\n.*starts.*\n.*now runs on node-4.*\[done\]$/,
   'add-node-in-vain': /still Pending.*huge.*\[waits\]$/,
@@ -128,6 +137,30 @@ const STORIES: Readonly<Partial<Record<Name, RegExp>>> = {
 
 test.each(Object.entries(STORIES))('the story of %s', (name, story) => {
   expect(tell(IMPROVISATIONS[name as Name])).toMatch(story);
+});
+
+test.each(['off-ten-pods', 'on-ten-pods'] as const)('%s draws every Pod of the app, at one size', (name) => {
+  const run = improvise(IMPROVISATIONS[name]);
+  for (const { frame } of storyPicturesOf(run, run.action)) {
+    const pods = frame.items.filter(({ id }) => /^pod:pods\/default\/[\w-]+$/.test(id));
+    expect(pods.length).toBeGreaterThanOrEqual(10);
+    expect(new Set(pods.map(({ rect }) => `${rect.width}×${rect.height}`)).size).toBe(1);
+  }
+});
+
+test('no label lies on the wire of a node without power', () => {
+  const run = improvise(IMPROVISATIONS['off-ten-pods']);
+  const { wires = [], labels = [] } = storyPicturesOf(run, run.action)[1]?.frame ?? {};
+  const dead = wires.filter(({ id }) => id.endsWith(`wire:${nodeId('node-2')}`));
+  expect(dead).toHaveLength(1);
+  expect(labels.length).toBeGreaterThan(0);
+  const pieces = dead.flatMap(({ points }) => segmentsOf(points));
+  expect(
+    countHits(
+      labels.map(({ rect }) => rect),
+      pieces,
+    ),
+  ).toBe(0);
 });
 
 test('a deletion that waits for a node without power does not use up two minutes', () => {

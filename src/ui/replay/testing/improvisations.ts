@@ -95,7 +95,7 @@ const FULL = [
 const FEED = sized('feed', '2500m');
 const CORDON = 'kubectl cordon node-1 node-2 node-3';
 const OFF = 'power-off node-2';
-const ADD: Action = { kind: 'add-machine', machine: 'node-4' };
+const ADD = { kind: 'add-machine', machine: 'node-4' } as const;
 const REMOVE: Action = { kind: 'remove-machine', machine: 'node-2' };
 const PODS = '/api/v1/namespaces/default/pods';
 const POD = { metadata: { name: 'web' }, spec: { containers: [{ name: 'web', image: 'nginx:1.27' }] } };
@@ -111,8 +111,21 @@ const STRAY = 'kubectl run a-stray --image=nginx:1.27';
 const API_DOWN = [1, 2, 3].flatMap((n) => [`stop kube-apiserver/cp-${n}`, 5]).slice(0, -1);
 const NO_CONTROLLERS = [API, NODE_PORT, 'stop kube-controller-manager'];
 const NO_QUORUM = [API, NODE_PORT, 'stop etcd-1', 'stop etcd-2'];
+const TEN = 'kubectl create deployment api --image=nginx:1.27 --replicas=10';
+const FOUR_NODES = [ADD, TEN, NODE_PORT];
 
 export const IMPROVISATIONS = {
+  'plane-machine-off': { preset: 'ha', moves: [...FOUR_NODES, 'power-off cp-3'] },
+  // At this moment, the hung connection outlasts a node's grace period.
+  'plane-machine-off-flapping': { preset: 'ha', moves: [...FOUR_NODES, 15, 'power-off cp-3'] },
+  'plane-machines-off': { preset: 'ha', moves: [...FOUR_NODES, 'power-off cp-2', 'power-off cp-1'] },
+  'off-ten-pods': { moves: [TEN, OFF] },
+  'on-ten-pods': { moves: [TEN, OFF, 'heal'] },
+  'add-node-ten-pods': { moves: [TEN, ADD] },
+  'kubelet-of-four': { moves: [...FOUR_NODES, 'stop kubelet/node-2'] },
+  'scheduler-of-six': {
+    moves: [ADD, { ...ADD, machine: 'node-5' }, { ...ADD, machine: 'node-6' }, TEN, 'stop kube-scheduler'],
+  },
   'api-down': { preset: 'ha', moves: [STRAY, API, NODE_PORT, ...API_DOWN] },
   'api-down-at-once': {
     preset: 'ha',
