@@ -8,7 +8,8 @@ import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { stampedFields } from '../../story/motions/write.ts';
-import { revisionsOf } from '../../story/writes/rollback.ts';
+import { changesTemplate } from '../../story/motions/write-caption.ts';
+import { isRenumbered, reusedSetOf, revisionsOf } from '../../story/writes/rollback.ts';
 import type { Named } from '../parts/texts.ts';
 import type { Fact } from './facts.ts';
 import {
@@ -23,7 +24,6 @@ import {
   uidOf,
   variablesOf,
 } from './result.ts';
-import { rollbackOf } from './revisions.ts';
 
 const VALUE_LETTERS_MAX = 28;
 const RESULTS = ['ready', 'running', 'empty', 'complete', 'exited', 'serving', 'bound'] as const;
@@ -45,6 +45,13 @@ function changeOf(write: Write, { cluster, t }: Result): Deed {
   return isPlain && value.length <= VALUE_LETTERS_MAX
     ? ['outcome.set', { field: fact(name, evidence), value: fact(value, evidence) }]
     : ['outcome.change', {}];
+}
+
+/** The ReplicaSet that the command's only template change has rolled back to. */
+export function rollbackOf({ writes, cluster }: Result): KeyedObject | undefined {
+  const [change, other] = writes.filter((write) => write.isOwn && changesTemplate(write));
+  const reused = change && !other ? reusedSetOf(change, cluster) : undefined;
+  return reused && isRenumbered(reused, cluster) ? reused : undefined;
 }
 
 /** The first half of the sentence. Its `result` is the second. */

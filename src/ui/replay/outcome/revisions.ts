@@ -1,11 +1,9 @@
 /** The ReplicaSets of a rollout: which are old, and how their replicas change. */
 import { observedAll } from '../../../protocol/evidence.ts';
-import { changesTemplate } from '../../story/motions/write-caption.ts';
 import { imageOf, isOutdated, plain, revisionLabelOf, specOf } from '../../story/poses/fields.ts';
-import { isRenumbered, reusedSetOf } from '../../story/writes/rollback.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
-import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { titleOf } from '../parts/title.ts';
+import { rollbackOf } from './deed.ts';
 import { type Entry, type Slot, unwrittenEntry } from './entry.ts';
 import { distinct, isCrowded, isPod, latestOf, type Result, uidOf } from './result.ts';
 
@@ -46,13 +44,6 @@ function untouchedOf(sets: readonly Entry[], owner: Entry, pods: readonly Entry[
   return distinct(pods.flatMap(({ object }) => result.cluster.ownerOf(object) ?? []))
     .filter((one) => ownerUidOf(one.object) === uidOf(owner) && sets.every(({ key }) => key !== one.key))
     .map((one) => ({ ...unwrittenEntry(one, [plain('replicas', replicasOf(one.object))], result), owner }));
-}
-
-/** The ReplicaSet that the command's only template change has rolled back to. */
-export function rollbackOf({ writes, cluster }: Result): KeyedObject | undefined {
-  const [change, other] = writes.filter((write) => write.isOwn && changesTemplate(write));
-  const reused = change && !other ? reusedSetOf(change, cluster) : undefined;
-  return reused && isRenumbered(reused, cluster) ? reused : undefined;
 }
 
 /** Their names differ only in a hash, so an image or else a revision tells them apart. */

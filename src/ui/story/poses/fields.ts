@@ -1,6 +1,5 @@
 /** The fields and notes that a record shows. */
 import { memoizeByIdentity } from '../../../base/collections/memo.ts';
-import { leavesOf } from '../../../kube/json/leaves.ts';
 import { keyOf, type KubeObject, type ResourceList } from '../../../kube/json/value.ts';
 import { formatLabels, type Labels } from '../../../kube/notation/labels.ts';
 import { quantityText } from '../../../kube/notation/quantity.ts';
@@ -18,6 +17,7 @@ import type { Field, Note } from '../../shapes/poses/pose.ts';
 import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.ts';
 import { type FieldChange, fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import { templateOf } from '../writes/template.ts';
 import { shortImage, shortLabels } from './names.ts';
 import { envEntries, spelledOut, SUMMARIZED, summaryOf } from './summaries.ts';
 
@@ -287,14 +287,6 @@ export const usualFields = (object: KubeObject, cluster: Snapshot, t: Translate,
   )
     .filter((field) => field !== undefined)
     .slice(0, max);
-
-export const templateOf = memoizeByIdentity((owner: KubeObject): string =>
-  [...leavesOf(specOf(owner).template)]
-    .map(String)
-    .filter((leaf) => !leaf.includes('pod-template-hash'))
-    .sort()
-    .join(),
-);
 
 /** Whether a ReplicaSet or its Pod has another template than its Deployment. */
 export function isOutdated(object: KubeObject, cluster: Snapshot): boolean {

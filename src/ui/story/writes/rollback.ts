@@ -7,7 +7,7 @@ import { fact, type Variables } from '../../../protocol/cited-text.ts';
 import { stored } from '../../../protocol/evidence.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
-import { templateOf } from '../poses/fields.ts';
+import { templateOf } from './template.ts';
 
 /** The ReplicaSet that a write rolls back to, as it was before that write. */
 export function reusedSetOf({ before, after, request }: Write, cluster: Snapshot): KeyedObject | undefined {
