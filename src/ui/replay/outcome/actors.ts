@@ -77,8 +77,9 @@ function actorBox(stage: Stage, id: string, { width, height }: Rect, outcome: Ou
   const noteBox = (size: number) => note !== '' && { ...word(note, size, colour), ...cue };
   const forms = [
     ...sizes.slice(0, 3).map((size) => centred({}, title(size), noteBox(Math.max(13, size - 2)))),
-    ...sizes.map((size) =>
-      centred({}, title(size), note !== '' && { ...linesBox(note, inner, { size: 13, colour }), ...cue }),
+    // The icon goes before the note does.
+    ...[...sizes.map(title), bold(name, 13, ink)].map((head) =>
+      centred({}, head, note !== '' && { ...linesBox(note, inner, { size: 13, colour }), ...cue }),
     ),
     centred({}, clipped(name, 13, inner, ink, true)),
   ];

@@ -26,6 +26,7 @@ import { caption } from '../parts/texts.ts';
 import { drawPodRun } from '../stream/pod-run-picture.ts';
 import { newPodRunOf, type PodRun, podRunCaptionOf } from '../stream/pod-run.ts';
 import { drawAcross } from './across.ts';
+import { withoutStrayHops } from './aimed.ts';
 import { briefOf } from './brevity.ts';
 import { culpritOf } from '../parts/culprit.ts';
 import { chainTextOf } from './chain-text.ts';
@@ -172,7 +173,9 @@ function captionOf(outcome: Conclusion): Caption {
 }
 
 const outcomeOf = (conclusion: Conclusion): Outcome =>
-  briefOf({ ...conclusion, slots: slotsOf(conclusion.path, conclusion.verdict, conclusion) });
+  briefOf(
+    withoutStrayHops({ ...conclusion, slots: slotsOf(conclusion.path, conclusion.verdict, conclusion) }),
+  );
 
 function drawWide(sketch: Sketch, outcome: Outcome): void {
   if (drawAcross(sketch, outcome)) return;

@@ -19,6 +19,7 @@ import { objectStatus } from '../../widgets/objects/object-status.ts';
 import { actionStory } from '../action-story.ts';
 import { outcomeStep, type StoryVerdict, verdictOfStory } from './outcome-step.ts';
 import { FILES } from './testing/manifests.ts';
+import { misdirectedOf } from './testing/misdirected.ts';
 
 await loadCatalog('zh-CN');
 
@@ -435,7 +436,7 @@ test.each(CASES.map((one) => [one[0], one] as const))(
         ({ id, paint }) => /^node:\S+$/.test(id) && JSON.stringify(paint).includes(TONES.bad),
       ),
     ).toEqual([]);
-    expect([...crossingsOf(frame), ...straysOf(frame)]).toEqual([]);
+    expect([...crossingsOf(frame), ...straysOf(frame), ...misdirectedOf(frame, trace)]).toEqual([]);
     expect(
       frame.labels.filter(({ id, parent }) => parent === '' && id.startsWith('hop:0:')).length,
     ).toBeLessThan(2);
