@@ -56,7 +56,25 @@ import {
 import { isSame, nodeOf, pluralOf, releasedPodsOf, uidOf, unregisteredOf } from './result.ts';
 import { lettersIn, moreCount } from './siblings.ts';
 
-const NODES_MAX = 3;
+const NODES_MAX = 4;
+
+/** How many nodes are drawn, and how many of them may open. */
+interface Fold {
+  readonly max: number;
+  readonly openMax: number;
+  /** The closed nodes are single lines. */
+  readonly isLow?: boolean;
+}
+
+const FOLDS: readonly Fold[] = [
+  { max: NODES_MAX, openMax: NODES_MAX },
+  { max: NODES_MAX, openMax: 3 },
+  { max: NODES_MAX, openMax: 3, isLow: true },
+  { max: 3, openMax: 3 },
+];
+/** Every node has the same rules, so fewer nodes are better than smaller text. */
+const RULES_FOLDS: readonly Fold[] = [...FOLDS, { max: 2, openMax: 2 }, { max: 1, openMax: 1 }];
+
 const PADDING = 8;
 const NODE_GAP = 8;
 /** The room that the line to the registry takes beside the Pods. */
@@ -317,6 +335,7 @@ function closedNode(
   name: string,
   stage: Stage | undefined,
   width: number,
+  { isLow }: Fold,
   outcome: Outcome,
   scale: Scale,
 ): Box {
@@ -341,7 +360,7 @@ function closedNode(
   const isNamed =
     pods.some(({ role }) => role === 'subject') && (isAnswer || (!verdict.cause && !hasNamelessPods));
   // The other apps stay dots, because their names would be more words to read.
-  const beside: readonly NodeForm[] = isNamed ? ['card', 'line'] : ['line', 'card'];
+  const beside: readonly NodeForm[] = isNamed && !isLow ? ['card', 'line'] : ['line', 'card'];
   const style = { scale: SMALL, width, cellSize: 0, cue: 0 };
   const box = firstFitting<NodeForm>(stage ? beside : ['open', 'card', 'line'], { width }, (form) =>
     nodeBox({ ...view, pods }, form, style),
@@ -423,15 +442,15 @@ export interface OpenNode {
 export function nodeNamesOf(
   { index }: Outcome['cluster'],
   involved: ReadonlySet<string>,
-  max = NODES_MAX,
+  max = 3,
 ): readonly string[] {
   const workers = workersFirst(index.list('nodes'));
   return [...new Set([...involved, ...workers])].slice(0, max).toSorted(compareNames);
 }
 
-function nodesColumn(at: Size, stage: Stage | undefined, max: number, outcome: Outcome, scale: Scale) {
+function nodesColumn(at: Size, stage: Stage | undefined, fold: Fold, outcome: Outcome, scale: Scale) {
   const { trouble, cause } = outcome.verdict;
-  const open = stage ? openNodesOf(stage, outcome).slice(0, max) : [];
+  const open = stage ? openNodesOf(stage, outcome).slice(0, fold.openMax) : [];
   const involved = new Set(
     [
       ...open,
@@ -440,19 +459,21 @@ function nodesColumn(at: Size, stage: Stage | undefined, max: number, outcome: O
       ...podsOf(stage, outcome).map(nodeOf),
     ].filter(Boolean),
   );
-  const names = nodeNamesOf(outcome.cluster, involved, max);
-  const more = involved.size - max;
+  const names = nodeNamesOf(outcome.cluster, involved, fold.max);
   const closed = names.map(
-    (name) => !open.includes(name) && closedNode(name, stage, at.width, outcome, scale),
+    (name) => !open.includes(name) && closedNode(name, stage, at.width, fold, outcome, scale),
   );
   const loop = cause?.loop && backOffBox(cause.loop, at.width, scale, outcome.t);
   const detail = stage?.isStop && (loop ?? registryBox(outcome, at.width, scale));
-  const hidden = [...involved]
-    .slice(max)
+  const hidden = nodeNamesOf(outcome.cluster, involved, Number.POSITIVE_INFINITY)
+    .filter((name) => !names.includes(name))
     .map((name) => ({ evidence: outcome.cluster.evidenceOf(`nodes/${name}`) }));
   const rest =
-    more > 0 &&
-    centred({ evidence: counted(hidden) }, word(outcome.t('replay.moreNodes', { n: more }), 13, 'var(--t2)'));
+    hidden.length > 0 &&
+    centred(
+      { evidence: counted(hidden) },
+      word(outcome.t('replay.moreNodes', { n: hidden.length }), 13, 'var(--t2)'),
+    );
   const balancer = balancerBox(outcome, at.width, scale);
   const used = [...closed, detail, balancer, rest].reduce(
     (sum, box) => sum + (box ? box.height + NODE_GAP : 0),
@@ -469,16 +490,19 @@ function nodesColumn(at: Size, stage: Stage | undefined, max: number, outcome: O
   };
 }
 
+function fittedColumn(at: Size, stage: Stage | undefined, outcome: Outcome, scale: Scale) {
+  const folds = stage?.rules ? RULES_FOLDS : FOLDS;
+  const columnOf = (fold: Fold) => nodesColumn(at, stage, fold, outcome, scale);
+  return columnOf(folds.find((fold) => columnOf(fold).box.height <= at.height) ?? (folds.at(-1) as Fold));
+}
+
 export function drawNodes(
   sketch: Sketch,
   at: Rect,
   stage: Stage | undefined,
   outcome: Outcome,
 ): readonly OpenNode[] {
-  // Every node has the same rules, so fewer nodes are better than smaller text.
-  const columnOf = (n: number) => nodesColumn(at, stage, n, outcome, sketch.scale);
-  const max = stage?.rules ? [NODES_MAX, 2].find((n) => columnOf(n).box.height <= at.height) : NODES_MAX;
-  const { box, open } = columnOf(max ?? 1);
+  const { box, open } = fittedColumn(at, stage, outcome, sketch.scale);
   if (sketch.fill(box, at).height > at.height + 0.5) overflow(sketch);
   const labelled = new Set<string>();
   if (stage) for (const name of open) drawWork(sketch, name, stage, labelled, outcome);

@@ -1,6 +1,7 @@
 /** What both pictures are made of: the gates, the components and the way of the request. */
+import { counted } from '../../../protocol/evidence.ts';
 import { APISERVER } from '../../cluster-model/components/topology.ts';
-import { arrange, type Box, column, row } from '../../diagram/box.ts';
+import { arrange, type Box, column, firstFitting, row } from '../../diagram/box.ts';
 import {
   bottomOf,
   centreOf,
@@ -24,6 +25,7 @@ import {
   surface,
   tint,
   TONES,
+  word,
 } from '../../shapes/basics.ts';
 import { gateBox, GATES } from '../../shapes/control-plane/apiserver.ts';
 import { FORM_ID, type Sketch } from '../../shapes/sketch.ts';
@@ -32,7 +34,7 @@ import type { Command } from '../command/command.ts';
 import { foldedNodeBoxes } from '../../shapes/nodes/folded-node.ts';
 import { foldedNodeView } from '../../story/poses/nodes.ts';
 import type { Label } from '../no-change/request.ts';
-import { foldedBox, isDown, nodeNamesOf } from '../parts/places.ts';
+import { citeNodes, foldedBox, isDown, nodeNamesOf } from '../parts/places.ts';
 import type { Card } from './cards.ts';
 import { LINKS_CUE, SUBJECT_ID } from './chain.ts';
 import type { Scene } from './links.ts';
@@ -117,10 +119,20 @@ export function componentsBox({ cluster }: View, sketch: Sketch, width: number, 
 }
 
 export function nodesBox({ cluster, t }: View, height: number): Box {
-  const nodes = nodeNamesOf(cluster)
-    .slice(0, 3)
-    .map((name) => foldedNodeView(cluster, name, () => false, t));
-  return column({ gap: 6, justify: 'centre' }, ...foldedNodeBoxes(nodes, { width: NODES_WIDTH, height }));
+  const names = nodeNamesOf(cluster);
+  const columnOf = (max: number) => {
+    const nodes = names.slice(0, max).map((name) => foldedNodeView(cluster, name, () => false, t));
+    const hidden = citeNodes(cluster, names.slice(max));
+    const rest =
+      hidden.length > 0 &&
+      centred(
+        { evidence: counted(hidden) },
+        word(t('replay.moreNodes', { n: hidden.length }), 13, 'var(--t2)'),
+      );
+    const room = { width: NODES_WIDTH, height: height - (rest ? rest.height + 6 : 0) };
+    return column({ gap: 6, justify: 'centre' }, ...foldedNodeBoxes(nodes, room), rest);
+  };
+  return firstFitting(names.length > 3 ? [4, 3, 2] : [3], { height }, columnOf);
 }
 
 export const etcdRoomOf = ({ subject, padding, gap }: Scale, { width, height }: Size): Size => ({
