@@ -23,6 +23,7 @@ import type { Sketch } from '../../shapes/sketch.ts';
 import { nodeId, nodeTarget } from '../../shapes/things/node.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
 import { sheetSurface } from '../../shapes/things/record.ts';
+import { isOutdated } from '../../story/poses/fields.ts';
 import { foldedNodeView, podViewOf } from '../../story/poses/nodes.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { absencePill } from './trails.ts';
@@ -172,10 +173,10 @@ const nodeOptionsOf = ({ trace, us }: Snapshot, name: string) => ({
   isBroken: isKubeletUnreachable(trace, us, `kubelet/${name}`),
 });
 
-/** A node as one line, with a dot for each Pod that has room. */
+/** A node as one line, with a dot for each Pod that has room. The old Pods of a rollout stand out, because they still serve. */
 export const nodeLine = (cluster: Snapshot, name: string, width: number, t: Translate): Box =>
   foldedNodeLine(
-    foldedNodeView(cluster, name, () => false, t),
+    foldedNodeView(cluster, name, ({ object }) => isOutdated(object, cluster), t),
     width,
   );
 

@@ -1,15 +1,17 @@
 /** A node whose kubelet acts on some of its Pods. */
 import { isInferred } from '../../../protocol/evidence.ts';
-import { type Box, column, firstFitting, row, SPACER, wrapped } from '../../diagram/box.ts';
+import { type Box, type Child, column, firstFitting, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { bold, icon, SMALL, TONES } from '../basics.ts';
 import { openPodBox, podBox } from '../pods/pod.ts';
-import type { NodeView } from '../poses/pose.ts';
+import type { NodeView, PodView } from '../poses/pose.ts';
 import { nodeTitle } from '../things/node.ts';
 import { mostRelevant, type NodeStyle, nodeOptions, notesOf, otherPods } from './node.ts';
 import { programBox } from './tracked-node.ts';
 
 /** How far the arrow from a kubelet runs before it turns down to its Pods. */
 export const ELBOW = 14;
+/** More would take the subjects' room. */
+const KEPT_MAX = 2;
 
 export const hasActingKubelet = ({ agent, pods, barrier }: NodeView): boolean =>
   agent === 'kubelet' && !barrier && pods.some(({ role }) => role === 'subject');
@@ -18,6 +20,20 @@ export const podsId = (node: string): string => `pods:${node}`;
 
 /** The room of an arrow that points straight down from a kubelet. */
 export const shaftId = (node: string): string => `shaft:${node}`;
+
+/** The Pods that were there before count toward the total, so they are blocks like the new ones. */
+function keptOf(named: readonly PodView[], rest: readonly PodView[]): readonly PodView[] {
+  const isGrowing = named.every(({ state }) => state === 'starting' || state === 'ready');
+  const siblings = rest.filter(
+    ({ role, state, isOutdated }) => role === 'related' && state === 'ready' && !isOutdated,
+  );
+  return isGrowing && siblings.length <= KEPT_MAX ? siblings : [];
+}
+
+function keptBox(pods: readonly PodView[], width: number, { scale, cue }: NodeStyle): Child {
+  const blocks = pods.map((pod) => podBox(pod, 'block', scale, cue));
+  return blocks.length > 0 && wrapped(width, 4, blocks);
+}
 
 /** The kubelet, what it does, and below it the Pods that it does it to. */
 export function actingNodeBox(node: NodeView, isFull: boolean, style: NodeStyle): Box {
@@ -32,7 +48,8 @@ export function actingNodeBox(node: NodeView, isFull: boolean, style: NodeStyle)
   const terminating = rest.filter(({ role, state }) => role === 'related' && state === 'terminating');
   // The Pod that is being replaced is part of the story. Several would take the subjects' room.
   const leaving = isFull && terminating.length === 1 ? terminating[0] : undefined;
-  const others = rest.filter((pod) => pod !== leaving);
+  const kept = keptOf(named, rest);
+  const others = rest.filter((pod) => pod !== leaving && !kept.includes(pod));
   const title = nodeTitle(name, scale.label + 1);
   const share = named.length > 1 ? (width - 6) / 2 : width;
   const blocks = named.map((pod) =>
@@ -77,6 +94,7 @@ export function actingNodeBox(node: NodeView, isFull: boolean, style: NodeStyle)
         { id: podsId(name), grow: 1, padding: [4, 0], gap: 4 },
         ...rows.children.map((one) => ({ ...one, grow: 1 })),
       ),
+      keptBox(kept, width, style),
       leaving && podBox(leaving, 'block', scale, cue),
     ),
   );

@@ -176,6 +176,12 @@ function restBox(
   width: number,
   style: NodeStyle,
 ): Box {
+  // Beside a failing Pod, those that still serve must not look like a footnote.
+  const areServing =
+    node.pods.some(({ role, state }) => role === 'subject' && state === 'failing') &&
+    pods.every(({ role, state }) => role === 'related' && state === 'ready');
+  if (form === 'card' && areServing && pods.length * 29 <= width)
+    return smallPods(pods, 'tile', width, style);
   if (form === 'card' && pods.every(({ role }) => role !== 'subject'))
     return smallPods(pods, 'dot', width, style);
   if (form === 'tiles') return otherPods(node, pods, width, style, TILES_MAX);

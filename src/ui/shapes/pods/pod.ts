@@ -68,7 +68,7 @@ export function smallPod(pod: PodView, isTile: boolean, own: BoxOptions): Box {
       { ...own, ...size, paint: surface(TONES.bad, { radius: 3 }) },
       icon('cross', size.height - 2, GROUND),
     );
-  if (pod.role !== 'other' || pod.state === 'off')
+  if (pod.role !== 'other' || pod.state === 'off' || (pod.state === 'starting' && !isTile))
     return row({ ...own, ...size, paint: { ...blockLook(pod, pod.colour).paint, radius: 3 } });
   return isTile
     ? appTile(pod.app, pod.colour, own)

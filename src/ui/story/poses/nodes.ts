@@ -203,6 +203,13 @@ export function nodeViews(
     const isOwn = !isNarrowed && apps.has(appOf(object).id);
     return written.has(key) || isOwn || subjects.has(`nodes/${object.spec.nodeName}`) ? 'related' : 'other';
   };
+  // While new Pods fail, the old ones that keep serving are the point.
+  const fadesOldPods =
+    shot?.aspect === 'template' &&
+    !shot.subjects.some((key) => {
+      const object = cluster.get(key);
+      return object?.kind === 'Pod' && !object.metadata.deletionTimestamp && isFailing(object);
+    });
   const podView = ({ key, object }: KeyedObject<Pod>): PodView => ({
     ...podViewOf({ key, object }, roleOf(key, object), cluster),
     grace: graceOf(object, cluster, t),
@@ -211,7 +218,7 @@ export function nodeViews(
     containers: isActedOn(key, object)
       ? containersOf(object, cluster.isGone(key) && !isReport, t)
       : undefined,
-    isOutdated: shot?.aspect === 'template' && apps.has(appOf(object).id) && isOutdated(object, cluster),
+    isOutdated: fadesOldPods && apps.has(appOf(object).id) && isOutdated(object, cluster),
     inside: openPod?.key === key ? openPod.inside : undefined,
   });
   const shown = cluster.index
