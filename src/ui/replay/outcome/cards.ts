@@ -105,15 +105,17 @@ const moreBox = (hidden: readonly Entry[], size: number, t: Translate): Child =>
     bold(t('replay.outcome.more', { n: hidden.length }), size, 'var(--t2)'),
   );
 
+/** Two records have room for their whole names. */
+const LISTED_FROM = 3;
+
 /** In a list, the owner's name tells ReplicaSets and EndpointSlices apart better than their suffixes. */
-function shortNameOf(entry: Entry, isListed: boolean): string {
+function shortNameOf(entry: Entry, count: number): string {
   const { name = '', ownerReferences: [owner] = [] } = entry.object.metadata;
   if (isReleaseSecretKey(entry.key)) return name.replace(/^sh\.helm\.release\.v1\./, '…');
   if (owner === undefined || entry.isApp) return entry.title ?? titleOf(entry.object);
-  return isListed &&
-    !isPod(entry) &&
-    owner.name.length <= OWNER_LETTERS_MAX &&
-    name.startsWith(`${owner.name}-`)
+  if (count === 1 || isPod(entry)) return nameOf(entry.object);
+  if (count < LISTED_FROM) return name;
+  return owner.name.length <= OWNER_LETTERS_MAX && name.startsWith(`${owner.name}-`)
     ? `${owner.name}-…`
     : nameOf(entry.object);
 }
@@ -144,7 +146,7 @@ function namesBox(all: Siblings, size: number, room: Size, isOptional = false): 
     ]);
   const [whole, short] = [
     ({ title, object }: Entry) => title ?? titleOf(object),
-    (one: Entry) => shortNameOf(one, length > 1),
+    (one: Entry) => shortNameOf(one, length),
   ];
   const sizes = [size, 18, 16, 14, SMALLEST].filter((one) => one <= size);
   const letters = lettersIn(room.width, SMALLEST);
@@ -222,7 +224,7 @@ function countBox(card: Card): Box {
 function leastWidthOf(card: Card, detail: Detail): number {
   if (isCounted(card.siblings, card.isSide)) return countBox(card).width + 2 * PADDING;
   const [{ kind, scale, lines }, siblings] = [card, listedOf(card.siblings)];
-  const lengths = siblings.map((one) => shortNameOf(one, siblings.length > 1).length);
+  const lengths = siblings.map((one) => shortNameOf(one, siblings.length).length);
   const letters =
     lengths.reduce((sum, length) => sum + length + 1, -1) /
     (siblings.length > 1 ? Math.max(1, lines - 1) : 1);
@@ -233,7 +235,7 @@ function leastWidthOf(card: Card, detail: Detail): number {
   });
   const [first = 0, second = 0] = values;
   const [entry, other] = siblings;
-  const brief = other ? 0 : widthOfLetters((entry.brief ?? shortNameOf(entry, false)).length, SMALLEST);
+  const brief = other ? 0 : widthOfLetters((entry.brief ?? shortNameOf(entry, 1)).length, SMALLEST);
   const inline = card.isSide && detail === DETAILS.short ? Math.min(brief, name) : name;
   const width =
     lines === 1

@@ -27,6 +27,7 @@ import {
   isSame,
   keptPodsOf,
   latestOf,
+  nodeOf,
   orphansOf,
   pluralOf,
   releasedPodsOf,
@@ -56,6 +57,7 @@ type Name =
   | 'moved'
   | 'unregistered'
   | 'unexposed'
+  | 'drained'
   | 'evicted'
   | 'replaced'
   | 'superseded'
@@ -160,6 +162,22 @@ function successorsOf(pods: readonly Write[], { writes, cluster }: Result): read
 const countOfRecords = (records: readonly KeyedObject[], result: Result) =>
   countOf(records.map((one) => finalEvidenceOf(one, result)));
 
+/** A drain leaves the Pods of DaemonSets, and mirror Pods, which their Node owns. */
+const survivesDrain = ({ metadata }: KubeObject): boolean =>
+  metadata.ownerReferences?.some(({ kind }) => kind === 'DaemonSet' || kind === 'Node') === true;
+
+/** The cordoned nodes that these evictions have emptied. */
+function drainedNodesOf(evicted: readonly Write[], { cluster }: Result): readonly KeyedObject[] {
+  const names = new Set(evicted.map(nodeOf));
+  for (const pod of cluster.index.list<KubeObject>('pods'))
+    if (!survivesDrain(pod.object)) names.delete(nodeOf(pod));
+  return [...names].flatMap((name) => {
+    const key = `nodes/${name}`;
+    const object = cluster.index.get<KubeObject>(key);
+    return object && isCordoned(object) ? { key, object } : [];
+  });
+}
+
 /** Says how many are replaced, and how many are lost because they had no owner. */
 function evictionFacts(evicted: readonly Write[], result: Result): readonly Fact[] {
   const successors = countOfRecords(successorsOf(evicted, result), result);
@@ -218,6 +236,7 @@ function deletionFacts(result: Result): readonly Fact[] {
   // A namespace's contents are not its dependents, and they include Events, which are not counted.
   const isNamespace = named.some(({ object }) => object.kind === 'Namespace');
   return [
+    ...fact('drained', drainedNodesOf(gone.get('evicted') ?? [], result), result),
     ...evictionFacts(gone.get('evicted') ?? [], result),
     ...fact(name, named, result, { pods }, { others, gonePods, isNamespace }),
     ...fact(

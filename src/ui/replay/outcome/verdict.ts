@@ -140,6 +140,9 @@ const EXPLAINED = [
   'moved',
 ] as const;
 
+/** The other half is how the workload is doing. */
+const HALF_ANSWERS: ReadonlySet<Fact['name'] | undefined> = new Set(['released', 'recreated', 'drained']);
+
 /** An error that comes later than this after the last write is one that the client waited for. */
 const PROMPT_IN_US = 500_000;
 /** The user asked for these states, or they are no fault. */
@@ -393,8 +396,7 @@ function succeeded(subjects: readonly KeyedObject[], result: Result): Judgement 
   const { hasStandIn, skipped } = gapsOf(subjects, result);
   const caveat = skipped ? t('replay.outcome.notRun', { container: skipped.name }) : '';
   const all = facts.map(({ name, params }) => t(`replay.outcome.is.${name}`, params));
-  // These are only half of the answer. The other half is how the workload is doing.
-  const headlineCount = facts[0]?.name === 'released' || facts[0]?.name === 'recreated' ? 2 : 1;
+  const headlineCount = HALF_ANSWERS.has(facts[0]?.name) ? 2 : 1;
   const own = distinct(writes.filter(({ isOwn }) => isOwn));
   const [what, variables] = titleOfFacts(facts, result);
   return {
