@@ -1,4 +1,5 @@
 /** Chooses the motions of one action, by its events and their relations, never by the name of the command. */
+import { isSystemObject } from '../../kube/relations/app.ts';
 import { relationsFromObject } from '../../kube/relations/relations.ts';
 import type { Pod } from '../../kube/types/pod.ts';
 import { readFitError } from '../../scheduling/framework/read-fit-error.ts';
@@ -56,6 +57,16 @@ function shownCountOf(groups: readonly Writes[]): number {
 const isLastingFailure = (write: Write, writes: readonly Write[]): boolean =>
   (write.effect === 'fail' || write.effect === 'unschedulable') &&
   writes.findLast(({ key }) => key === write.key) === write;
+
+/** Beside the Pods of an app, as in a drain, what routinely happens to system Pods alone gets no step. */
+const isSystemAside = (group: Writes, writes: readonly Write[]): boolean =>
+  group.every(
+    (write) =>
+      !write.isOwn &&
+      (write.object.kind === 'Pod' || write.effect === 'endpoints') &&
+      isSystemObject(write.object) &&
+      !isLastingFailure(write, writes),
+  ) && writes.some(({ object }) => object.kind === 'Pod' && !isSystemObject(object));
 
 /** A Pod that the user creates alone is followed closely. */
 function ownPodOf(writes: readonly Write[]): Write | undefined {
@@ -210,9 +221,9 @@ const withPassing = (motion: Motion, passing: ReadonlyMap<Write, Write>): Motion
   ],
 });
 
-/** A released Pod no longer hangs from its owner, but its record must stay in sight. */
+/** A released Pod no longer hangs from its owner, but its record must stay in sight, except beside an EndpointSlice. */
 const withReleasedPods = (motion: Motion, releases: readonly Write[]): Motion =>
-  releases.length === 0
+  releases.length === 0 || motion.writes[0]?.effect === 'endpoints'
     ? motion
     : {
         ...motion,
@@ -245,7 +256,7 @@ export function selectMotions(episode: Episode): readonly Motion[] {
       writes.filter((write) => !rolledOut.has(write) && !passing.has(write)),
       fruitlessAttemptsOf(episode),
     ),
-  );
+  ).filter((group) => !isSystemAside(group, writes));
   const count = shownCountOf(groups);
   const shown = groups.filter(
     (group, i) => i < count || group.some((write) => isLastingFailure(write, writes)),

@@ -91,7 +91,10 @@ function recordLinks(ports: Ports, { records }: Pose): readonly Wire[] {
     const parent = ports.items.get(recordId(key));
     const drawn = children.flatMap((child) => {
       const item = ports.items.get(recordId(child.key));
-      return item && parent && item.rect.x > parent.rect.x ? [{ child, item, from: parent.rect }] : [];
+      if (!item || !parent || item.rect.x <= parent.rect.x) return [];
+      // A link to a record that is folded above its parent would cross the parent's card.
+      const isReachable = item.rect.x > rightOf(parent.rect) || item.rect.y >= bottomOf(parent.rect);
+      return isReachable ? [{ child, item, from: parent.rect }] : [];
     });
     const left = Math.min(...drawn.map(({ item }) => item.rect.x));
     return drawn

@@ -315,18 +315,26 @@ export class RecordTrees {
     return this.#leaf(to, type === 'selects' ? type : 'refers', matched[0]);
   }
 
+  /** A Pod that has just lost its label is beside the listed ones, without a link. */
+  #endpointsOf(slice: KubeObject): readonly RecordView[] {
+    const listed = endpointsOf(slice, this.#shot.changedPods).flatMap(
+      ({ targetRef, conditions, addresses: [address = ''] }) =>
+        this.#leaf(
+          `pods/${targetRef?.namespace}/${targetRef?.name}`,
+          'refers',
+          conditions?.ready ? plain('podIP', address) : undefined,
+        ),
+    );
+    const relabelled = [...this.#sources].filter(
+      (key) => key.startsWith('pods/') && this.#cluster.labelsSetOn(key).length > 0,
+    );
+    return [...listed, ...relabelled.flatMap((key) => this.#leaf(key, 'none'))];
+  }
+
   #referredBy({ key, object }: KeyedObject): readonly RecordView[] {
     if (this.#cluster.isGone(key) && object.kind !== 'Pod') return [];
     if (object.kind === 'Namespace') return this.#contentsOf(key);
-    if (object.kind === 'EndpointSlice')
-      return endpointsOf(object, this.#shot.changedPods).flatMap(
-        ({ targetRef, conditions, addresses: [address = ''] }) =>
-          this.#leaf(
-            `pods/${targetRef?.namespace}/${targetRef?.name}`,
-            'refers',
-            conditions?.ready ? plain('podIP', address) : undefined,
-          ),
-      );
+    if (object.kind === 'EndpointSlice') return this.#endpointsOf(object);
     if (this.#shot.aspect === 'relations' && this.#subjects.has(key))
       return this.#relationsOf(key).flatMap((relation) => this.#related(relation));
     const leadsToSubject = (one: string) => {
