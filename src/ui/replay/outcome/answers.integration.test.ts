@@ -2,9 +2,14 @@
 import { expect, test } from 'vitest';
 import { translatorFor } from '../../kit/i18n.ts';
 import { openStoryHarness } from '../../narration/story/testing/story-harness.ts';
+import { drawingFrameOf } from '../../pictures/cluster/layout/form-places.ts';
 import { perform } from '../../scene/testing/cases.ts';
+import { AREAS, storyProblems } from '../../scene/testing/story-problems.ts';
+import { flatten } from '../../shapes/poses/pose.ts';
+import { type DrawnStep, isStageStep } from '../../story/stage-step.ts';
 import { actionStory } from '../action-story.ts';
 import { storyWordsOf } from '../testing/story-words.ts';
+import { misdirectedOf } from './testing/misdirected.ts';
 
 const SHOP = 'kubectl create deployment shop --image=nginx:1.27 --replicas=3';
 const WEB = 'kubectl run web --image=nginx:1.27';
@@ -16,8 +21,11 @@ const BIG = JSON.stringify({
   spec: { containers: [{ name: 'big', image: 'nginx:1.27', resources: { requests: { memory: '100Gi' } } }] },
 });
 
-function harnessAfter(lines: readonly string[]): ReturnType<typeof openStoryHarness> {
-  const harness = openStoryHarness(42, 'standard+dns');
+function harnessAfter(
+  lines: readonly string[],
+  preset = 'standard+dns',
+): ReturnType<typeof openStoryHarness> {
+  const harness = openStoryHarness(42, preset);
   for (const line of lines) perform(harness, line);
   return harness;
 }
@@ -171,4 +179,65 @@ test('a terminating Pod keeps its name beside its replacement', () => {
   const [, name] = /deletes? Pod (\w{5})/.exec(story) ?? [];
   const [bind = ''] = /kube-scheduler binds.*?Running and Ready/.exec(story) ?? [];
   expect(bind.split('|').filter((word) => word === name)).toHaveLength(2);
+});
+
+const TEN = 'kubectl scale deploy shop --replicas=10';
+const FIRST_POD = '$(kubectl get pods -o name | head -1)';
+
+/** A story without layout problems, and the picture of its last step. */
+function storyAfter(before: readonly string[], line: string, preset = 'nodes-4+dns') {
+  const harness = harnessAfter(before, preset);
+  const t = translatorFor('en');
+  const steps = actionStory(harness.trace, perform(harness, line), t);
+  expect(storyProblems(steps, t)).toEqual([]);
+  const outcome = drawingFrameOf((steps.at(-1) as DrawnStep).draw, AREAS.wide, true);
+  return { trace: harness.trace, steps, outcome };
+}
+
+test.each([
+  [[SHOP, TEN, 'stop kube-scheduler/cp-1'], `kubectl delete ${FIRST_POD}`],
+  [[SHOP, TEN, 'stop kube-scheduler/cp-1'], BAD_IMAGE],
+])('an arrow ends at a record that it wrote, and all four nodes are drawn: %j, %s', (before, line) => {
+  const { trace, outcome } = storyAfter(before, line);
+  expect.soft(misdirectedOf(outcome, trace)).toEqual([]);
+  expect(outcome.items.filter(({ id }) => /^node:\S+$/.test(id))).toHaveLength(4);
+});
+
+test.each([WEB, 'kubectl create configmap settings'])('the nodes that do not fit are counted: %s', (line) => {
+  expect(storyWordsOf(harnessAfter([], 'nodes-10'), line, {})).toMatch(/\|\+[67] nodes\|(?!.*\|node-1\|)/);
+});
+
+test('the EndpointSlice steps of a relabel draw one tree, without a stray Pod', () => {
+  const { steps } = storyAfter([SHOP, TEN, EXPOSE], `kubectl label ${FIRST_POD} app=debug --overwrite`);
+  const roots = steps
+    .filter(isStageStep)
+    .map((step) => step.pose().records)
+    .filter((records) =>
+      flatten(records).some(({ kind, role }) => kind === 'EndpointSlice' && role === 'subject'),
+    );
+  expect(roots.map((records) => records.map(({ kind }) => kind))).toEqual([['Service'], ['Service']]);
+});
+
+test('the Pods that serve during a stuck rollout are not pale', () => {
+  const { steps } = storyAfter([SHOP, TEN], BAD_IMAGE);
+  const nodes = steps.filter(isStageStep).at(-1)?.pose().nodes ?? [];
+  const serving = nodes
+    .flatMap(({ pods }) => pods)
+    .filter(({ state, isOutdated }) => state === 'ready' && !isOutdated);
+  expect(serving).toHaveLength(8);
+});
+
+test('after a scale-up, the nodes name the original Pods too', () => {
+  const story = storyWordsOf(harnessAfter([SHOP]), TEN, {});
+  const [, nodes = ''] = /for a total of 10.*?\|node-1\|(.*?)\|kubectl scales/.exec(story) ?? [];
+  expect(new Set(nodes.match(/(?<=\|)[b-df-hj-np-tv-xz2-9]{5}(?=\|)/g)).size).toBe(10);
+});
+
+test('a drain skips the shutdown of CoreDNS, and ends with a drained node', () => {
+  const harness = harnessAfter([SHOP, TEN, EXPOSE], 'nodes-4+dns');
+  const node = '$(kubectl get pods -n kube-system -l k8s-app=kube-dns -o jsonpath={.items[0].spec.nodeName})';
+  const story = storyWordsOf(harness, `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data`, {});
+  expect.soft(story).not.toMatch('stays Terminating');
+  expect.soft(story).not.toMatch('shop-…');
+  expect(story).toMatch(/Node node-\d is drained/);
 });
