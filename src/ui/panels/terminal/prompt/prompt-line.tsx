@@ -35,9 +35,10 @@ export function PromptLine() {
   const shown = preview === null && !isTyping && !isPending ? own : null;
   const isPlayed = useSessionState(
     ({ replay, player }) =>
-      replay !== null || player.played.some(({ prompt }) => prompt.id === latest?.prompt?.id),
+      replay !== null ||
+      (isPresenting && player.played.some(({ prompt }) => prompt.id === latest?.prompt?.id)),
   );
-  // The output would cover the chapter that draws it.
+  // The output would cover the chapter that draws it and, on a projector, the cluster after it.
   const hasPopup = latest !== null && !isPlayed && (latest.output.length > 1 || latest.error !== undefined);
   const unfold = () => {
     if (session.state.replay !== null) session.player.leave();
