@@ -81,6 +81,7 @@ const STORIES: Readonly<Partial<Record<Name, RegExp>>> = {
   'add-node-ten-pods': /\nPods do not move to node-4: the 10 running(?:.*?\| stays){10}.*\[done\]$/,
   'api-down':
     /^You stop(?!.*clients).*\n.*\napi keeps running.*Service api(?!.*new Pods wait).*3 of 3 Ready.*Users.*would arrive.*\[waits\]$/,
+  'only-controllers-off': /becomes leader[^]*A new Deployment would be stored/,
   'api-down-at-once': /^You stop all 3 replicas of kube-apiserver\./,
   'api-down-unexposed': /\nThe 3 Pods of api keep running(?!.*(?:Users|would arrive)).*\[waits\]$/,
   'api-down-in-traffic': /\napi keeps running(?!.*would).*Users.*request.*\[waits\]$/,

@@ -66,9 +66,11 @@ test('a chapter is not covered by its command’s output, and a repair is named'
   await teacher.togglePresent();
   await teacher.type('kubectl create deployment api --image=nginx:1.27 --replicas=2');
   await teacher.pressUntilLive();
+  await page.input(() => page.session.highlight(['nodes/node-1']));
   await teacher.type('kubectl delete pod -l app=api');
   await teacher.next();
   await teacher.next();
+  expect(page.session.state.highlight).toEqual([]);
   await expect(page.locator('[data-prompt]')).toContainText('deleted');
   await expect(page.locator('[data-prompt] pre')).toHaveCount(0);
   await teacher.powerOff('node-2');

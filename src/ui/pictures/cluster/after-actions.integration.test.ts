@@ -63,6 +63,16 @@ test('a released Pod has the colour of its record', () => {
   expect(block?.colour).toBe(must(etcd.records[0], 'the Pod is featured').colour);
 });
 
+test('the queue counts the Pods behind the first', () => {
+  run('kubectl create deployment huge --image=nginx:1.27 --replicas=0');
+  run('kubectl set resources deployment huge --requests=memory=500Gi');
+  run('kubectl scale deployment huge --replicas=7');
+  const texts = textsOf(drawCluster(poseNow(), topology, AREAS.wide).frame);
+  run('kubectl delete deployment huge');
+  expect(texts).toContain('+6');
+  expect(texts).not.toContain('+7');
+});
+
 test('a stopped scheduler has no queue, and a paused one gets no new Pods', () => {
   const queued = () => poseNow().scheduler.queue.map(({ name }) => name);
   run(`kubectl run picky --image=nginx:1.27 --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'`);

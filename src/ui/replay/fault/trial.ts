@@ -275,10 +275,16 @@ function trialShot(incident: Incident, impact: Impact, t: Translate): Shot {
 }
 
 /** A failure in the control plane is shown as soon as it holds. */
-function failureShots(incident: Incident, impact: Impact, t: Translate): readonly Shot[] {
+function failureShots(
+  incident: Incident,
+  impact: Impact,
+  reactions: readonly Shot[],
+  t: Translate,
+): readonly Shot[] {
   const need = impact.outage?.need;
   if (!isPlaneNeed(need) || (need === 'store' && hitsRaft(incident))) return [];
-  const soonUs = afterOf(incident, SECOND_IN_US);
+  // Nothing is stored until etcd has a leader again.
+  const soonUs = Math.max(afterOf(incident, SECOND_IN_US), shotAbout(reactions, 'elected')?.atUs ?? 0);
   const outages = new Health(incident.trace, soonUs).outages([]);
   return [trialShot(incident, outages[0]?.need === need ? { ...impact, us: soonUs, outages } : impact, t)];
 }
@@ -304,7 +310,7 @@ export function trialShots(
       ? [trialShot(incident, impact, t)]
       : [];
   }
-  if (impact.outage) return failureShots(incident, impact, t);
+  if (impact.outage) return failureShots(incident, impact, reactions, t);
   const isTold = reactions.some(({ picture }) => !('written' in picture));
   if (isTold && !changesWrites(incident)) return [];
   const clock =

@@ -118,6 +118,13 @@ test.each<[name: string, before: readonly string[], line: string, words: readonl
   for (const expected of words) expect(story).toMatch(expected);
 });
 
+test('a rollout is said to wait at its limits only once it has reached them', () => {
+  const harness = harnessAfter([SHOP, 'kubectl scale deploy shop --replicas=10']);
+  const story = storyWordsOf(harness, 'kubectl set resources deploy shop --requests=memory=500Gi', {});
+  expect(story).toMatch(/counts only once it is available.*goes on as far as its limits allow/);
+  expect(story).not.toMatch(/waits at its limits.*goes on as far/);
+});
+
 test('a crash loop skips the routine start, and its caption does not repeat the diagnosis', () => {
   const harness = harnessAfter([]);
   const steps = actionStory(harness.trace, perform(harness, CRASH), translatorFor('en'));

@@ -118,6 +118,11 @@ export const IMPROVISATIONS = {
   'plane-machine-off': { preset: 'ha', moves: [...FOUR_NODES, 'power-off cp-3'] },
   // At this moment, the hung connection outlasts a node's grace period.
   'plane-machine-off-flapping': { preset: 'ha', moves: [...FOUR_NODES, 15, 'power-off cp-3'] },
+  // After these restarts, cp-1 has the etcd leader, and the election takes more than a second.
+  'only-controllers-off': {
+    preset: 'ha',
+    moves: ['stop etcd-2', 5, 'heal', 5, 'restart etcd-3', 5, 'restart etcd-2', 5, 'power-off cp-1'],
+  },
   'plane-machines-off': { preset: 'ha', moves: [...FOUR_NODES, 'power-off cp-2', 'power-off cp-1'] },
   'off-ten-pods': { moves: [TEN, OFF] },
   'on-ten-pods': { moves: [TEN, OFF, 'heal'] },

@@ -389,6 +389,8 @@ export class Player {
     playhead.seek(first.atUs);
     session.set({
       replay: { prompt: chapter.prompt, root: action.id, story, fromUs, returnUs, returnView },
+      // A shape that disappears under the pointer never reports that the pointer has left.
+      highlight: [],
       menu: null,
       preview: null,
       skipped: null,

@@ -186,7 +186,7 @@ function waitingBox(pod: NamedPod, queue: readonly NamedPod[], scale: Scale, wid
     queue.length > 1 &&
     countWord(
       '+',
-      queue.filter((one) => one !== pod),
+      queue.filter(({ key }) => key !== pod.key),
       SMALL.label,
       INK,
     );

@@ -221,9 +221,9 @@ function explanationOf(
   if (isDone(deployment, cluster)) return isRollback ? 'rollback.done' : 'rollout.done';
   if (!isRollingUpdate(deployment)) return 'rollout.recreate';
   const pods = cluster.podsOf(deployment);
-  const seemsOverLimit =
-    pods.length > replicasOf(deployment) + maxSurge(deployment) &&
-    pods.some(({ metadata }) => metadata.deletionTimestamp);
+  const ceiling = replicasOf(deployment) + maxSurge(deployment);
+  if (name === 'stuck' && pods.filter(isPodActive).length < ceiling) return 'rollout.unavailable';
+  const seemsOverLimit = pods.length > ceiling && pods.some(({ metadata }) => metadata.deletionTimestamp);
   return name === 'up' && seemsOverLimit ? 'rollout.terminating' : `rollout.${name}`;
 }
 
