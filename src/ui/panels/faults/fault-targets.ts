@@ -75,18 +75,23 @@ function processOf(part: PartId, scene: FaultContext): PartId {
   return scene.roster.find((entry) => entry.kind === 'kubelet' && entry.machine === machine)?.id ?? part;
 }
 
+function otherReplicaGroups(part: PartId, scene: FaultContext): readonly FaultGroup[] {
+  const kind = kindOf(part, scene);
+  return scene.roster
+    .filter((entry) => entry.kind === kind && entry.id !== part)
+    .map(({ id }) => replicaGroup(id, scene));
+}
+
 function partTarget(part: PartId, scene: FaultContext): readonly FaultGroup[] {
   const machine = machineOf(part, scene);
   const isOnNode = isNode(machine, scene);
   if (scene.isStory === true && isOnNode) return machineGroups(machine, scene);
-  const kind = kindOf(part, scene);
-  const replicas = scene.roster
-    .filter((entry) => !isOnNode && entry.kind === kind && entry.id !== part)
-    .map(({ id }) => replicaGroup(id, scene));
+  const hasReplicas = !isOnNode && (scene.isStory === true || scene.listsReplicas === true);
+  const replicas = hasReplicas ? otherReplicaGroups(part, scene) : [];
   if (scene.isStory === true && replicas.length > 0) return [replicaGroup(part, scene), ...replicas];
   const whole = machine === '' ? [] : [machineGroup(machine, scene)];
   const own = [partGroup(processOf(part, scene), scene), ...linkGroups(part, scene), ...whole];
-  return [...own, ...(scene.listsReplicas === true ? replicas : [])].filter(hasOptions);
+  return [...own, ...replicas].filter(hasOptions);
 }
 
 /** At Story no machine of the control plane is seen: the disk is the member's. */
