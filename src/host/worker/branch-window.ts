@@ -61,17 +61,16 @@ export function reach(branch: RecordedTimeline, atUs: number, isSeek = false): v
 }
 
 /**
- * Reopens the window about half its length before an instant, unless the next batch goes back that far. Returns
- * whether it did. The branch then has to be advanced again.
+ * Reopens the window about half its length before an instant, unless the next batch goes back that far. The
+ * branch then has to be advanced again.
  */
-export function reachBack(branch: RecordedTimeline, atUs: number): boolean {
+export function reachBack(branch: RecordedTimeline, atUs: number): void {
   const { timeline, recorder } = branch;
   const { checkpoints, storedMax, windowShare } = timeline;
   const wanted = checkpoints.at(atUs).checkpoint.traceLength - (storedMax * windowShare) / 2;
   const from = checkpoints.latest(({ checkpoint }) => checkpoint.traceLength <= wanted);
-  if (recorder.canTake(timeline.simulator) && recorder.startUs <= from.summary.startUs) return false;
+  if (recorder.canTake(timeline.simulator) && recorder.startUs <= from.summary.startUs) return;
   reopen(branch, from, from.checkpoint.nowUs);
-  return true;
 }
 
 /** Whether the branch up to a checkpoint is short enough to be recomputed from its beginning. */

@@ -165,6 +165,18 @@ describe('a session behind commands and updates', () => {
     expect(ids.length - gapAt).toBeGreaterThan(storedMax / 2);
   });
 
+  test('a compared branch has the events at the playhead, also if it has to catch up far beyond it', () => {
+    const atUs = 8_000_000;
+    const record = { version: 1, seed: 7, preset: 'standard', journal: [] } as const;
+    const { send } = begin(record, atUs, { storedMax: 4_000, windowMax: 4_000 });
+    send({ kind: 'act', atUs: atUs - 1_000_000, playedToUs: atUs, action: CRASH });
+    const ids = send({ kind: 'compare', branch: 'main', untilUs: 150_000_000, atUs }).flatMap((update) =>
+      update.kind === 'compared' ? update.trace.events.map(({ id }) => id) : [],
+    );
+    expect(ids.length).toBeGreaterThan(4_000);
+    expect(ids.filter((id, i) => id !== i + 1)).toEqual([]);
+  });
+
   test('a branch beside the current one is told whole, then keeps up with every run', () => {
     const { send } = open([{ atUs: 4_000_000, action: RUN }], 8_000_000);
     send({ kind: 'act', atUs: 6_000_000, playedToUs: 8_000_000, action: CRASH });

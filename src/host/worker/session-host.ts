@@ -430,12 +430,12 @@ export class SessionHost {
     branch.recorder.again();
     reach(branch, atUs);
     let rewindToUs = 0;
+    if (!isSeek) reachBack(branch, atUs);
     // In parts, so that no event is dropped before it is sent.
-    if (!isSeek && reachBack(branch, atUs))
-      for (; branch.timeline.frontierUs < atUs; rewindToUs = -1) {
-        advance(branch, atUs, Math.min(EVENTS_PER_RUN, Math.ceil(this.limits.storedMax / 8)));
-        this.post({ kind: 'compared', trace: takeBatch(branch, rewindToUs) });
-      }
+    for (; !isSeek && branch.timeline.frontierUs < untilUs; rewindToUs = -1) {
+      this.post({ kind: 'compared', trace: takeBatch(branch, rewindToUs) });
+      advance(branch, untilUs, Math.min(EVENTS_PER_RUN, Math.ceil(this.limits.storedMax / 8)));
+    }
     advance(branch, untilUs);
     this.tellBeside(rewindToUs);
   }
