@@ -301,6 +301,13 @@ async function liveLostRequests(page: Page): Promise<void> {
   );
   for (const act of [...lesson.setup, ...lesson.steps].flatMap(({ acts }) => acts.slice(0, 1)))
     await performAndAdvance(page, toEngineAction(act, []), REPLACED_IN_US);
+  // The suggestion comes with the rollout's Outcome.
+  await page.evaluate(async () => {
+    const { player, playhead } = window.__orrery;
+    await player.playLatest({ playsOn: false });
+    const last = window.__orrery.storySteps.at(-2);
+    if (last) playhead.playStep(last, { isFinished: true });
+  });
   await page.getByRole('button', { name: 'Try next' }).click();
   await page.getByRole('menuitem', { name: 'Rerun with a preStop delay' }).click();
   await page
