@@ -82,7 +82,11 @@ test('the example fails with a stale cache, and the replay repeats that on its o
   await leaveReplay(session);
   await session.kubectl('orrery load c.js', 't1', { 'c.js': fixed });
   await page.wait(2, 500);
-  expect(session.state).toMatchObject({ branch: 'main', pace: 'live', branches: { length: 2 } });
+  expect(session.state).toMatchObject({
+    branch: 'main',
+    player: { status: 'live' },
+    branches: { length: 2 },
+  });
   expect(ownBranchOf(session.state)).toBeUndefined();
   const objectsNow = (prefix: string) => session.trace.objectsAt(session.playhead.us, prefix);
   expect(objectsNow('deployments.apps/fault-test/')).toEqual([]);

@@ -125,12 +125,12 @@ test('a rollout is said to wait at its limits only once it has reached them', ()
   expect(story).not.toMatch(/waits at its limits.*goes on as far/);
 });
 
-test('a crash loop skips the routine start, and its caption does not repeat the diagnosis', () => {
+test('a crash loop skips the routine start, and its Outcome leads to the diagnosis', () => {
   const harness = harnessAfter([]);
   const steps = actionStory(harness.trace, perform(harness, CRASH), translatorFor('en'));
   expect(steps.map(({ what }) => what.code)).not.toContain('scene.run.sandbox');
   expect(steps.at(-2)?.timeStrip).toBe('pods/default/crash');
-  expect(steps.at(-1)?.concerns).toBeUndefined();
+  expect(steps.at(-1)?.concerns).toContain('pods/default/crash');
 });
 
 test.each(['kubectl rollout undo deployment/shop', 'kubectl set image deployment/shop nginx=nginx:1.27'])(

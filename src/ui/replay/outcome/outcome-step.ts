@@ -239,8 +239,7 @@ export function outcomeStep(
     root: episode.action.id,
     motionInSeconds: Math.min(MOTION_MAX_IN_SECONDS, 2 + outcome.path.count * 0.3),
     ending: verdict.refusal ? 'refused' : isDone ? 'done' : 'waits',
-    // The verdict of a trouble quotes its diagnosis, so the caption must not repeat it.
-    ...(!verdict.trouble && { concerns: [...new Set([...verdict.concerns, ...(previous.concerns ?? [])])] }),
+    concerns: [...new Set([...verdict.concerns, ...(previous.concerns ?? [])])],
     verdict: () => summaryOf(shown()),
     path: outcome.path,
     draw: (sketch) => drawOutcome(sketch, brief(shown()), run),
