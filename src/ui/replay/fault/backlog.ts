@@ -73,7 +73,8 @@ function writeShots(
   t: Translate,
 ): readonly Shot[] {
   if (changes.length === 0) return [];
-  const [atUs, uids] = [Math.max(...changes.map((change) => change.atUs)), changedUidsOf(changes)];
+  const atUs = Math.max(...changes.map((change) => change.atUs));
+  const uids = changedUidsOf(changes);
   const keys = [...uids.keys()];
   const writes = writesOf(incident, keys, atUs, uids).filter((write) => write.verb === verb);
   return [

@@ -129,7 +129,8 @@ const etcdGapOf = ({ runs }: Command): string | undefined =>
   runs.flatMap((run) => resultsOf(run, 'etcd-data-gap'))[0]?.notice;
 
 function runOf(exchange: Exchange, command: Command, t: Translate): LocalRun {
-  const [{ run }, gap] = [exchange, etcdGapOf(command)];
+  const { run } = exchange;
+  const gap = etcdGapOf(command);
   const output = exchange.output.filter(({ text }) => gap === undefined || text.trim() !== gap);
   const error = errorOf({ ...exchange, output }, t);
   const notices = error === '' ? output.filter((one) => isGapNotice(one, command)) : [];

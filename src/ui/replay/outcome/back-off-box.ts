@@ -7,7 +7,8 @@ import { panelPaint } from '../../shapes/things/panel.ts';
 import type { CrashLoop } from '../../story/writes/crash-loop.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 
-const [PADDING, GAP] = [8, 6];
+const PADDING = 8;
+const GAP = 6;
 const BAR = surface(tint(TONES.warning, 0.35), { stroke: TONES.warning, radius: 3 });
 
 export function backOffBox({ backOffs }: CrashLoop, width: number, { label }: Scale, t: Translate): Box {

@@ -173,7 +173,8 @@ const stopKindOf = ({ isDown }: Stage, { verdict }: Outcome): VerdictKind =>
   isDown ? 'failed' : verdict.kind;
 
 export function stagePaint(stage: Stage, outcome: Outcome): Surface {
-  const [{ isStop }, kind] = [stage, stopKindOf(stage, outcome)];
+  const { isStop } = stage;
+  const kind = stopKindOf(stage, outcome);
   return {
     ...panelPaint({}),
     radius: 10,

@@ -25,7 +25,8 @@ export function returnSteps(site: Site, atUs: number): readonly Step[] {
     .map(({ key, object }) => ({ key, atUs, before: object, after: object }));
   const replacements = replacementsOf(site, evictionsOf(site), elsewhere);
   if (replacements.length === 0) return [];
-  const [script, keys] = [new Script(site), keysOf(replacements)];
+  const script = new Script(site);
+  const keys = keysOf(replacements);
   const stage = {
     records: [nodeKeyOf(node), ...keys],
     featured: { keys, tag: script.label('stays') },
