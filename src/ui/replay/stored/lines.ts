@@ -31,13 +31,14 @@ const APART = /^metadata\.(?:labels|annotations|ownerReferences)|^spec\.taints/;
 const ROUTINE =
   /(?:apiVersions?|apiGroups?|Versions|matchPolicy|timeoutSeconds|sideEffects|scope|caBundle|volumeMode|hostPath\.type|^type|^request|^groups|^extra.*|^uid)$/;
 
-/** A long path loses its outer keys. The keys of a map stay whole. */
+/** A long path loses its outer keys, and says so: the rest could name another field. The keys of a map stay whole. */
 function nameOfPath(path: string): string {
   const key = /^(?:data|binaryData|spec\.hard)\.(.+)/.exec(path)?.[1];
   const words = path.replaceAll(/\[[^\]]*\]|^(?:spec|metadata|webhooks\[\d+\])\./g, '');
   const parts = words.replace(/^limits\./, '').split('.');
   const start = parts.findIndex((_, i) => parts.slice(i).join('.').length <= PATH_LETTERS_MAX);
-  return key ?? parts.slice(start).join('.');
+  const isCut = start !== 0 && parts.length > 1;
+  return key ?? `${isCut ? '…' : ''}${parts.slice(start).join('.')}`;
 }
 
 const merged = (entries: readonly Entry[]): ReadonlyMap<string, string> =>
