@@ -179,12 +179,15 @@ test('queued commands wait while another task is shown, and then run once', asyn
   const { source } = splitLabFile('answer.lab', OWN_LAB);
   const labs = [1, 2].map((seed) => ({ id: source.id, seed, source }));
   const page = await openRun(new TestBrowser(), { title: 'Exam', mode: 'exam', limitInSeconds: 600, labs });
-  const visitOtherTask = async () => {
+  const warnsOfReload = () =>
+    !page.window.dispatchEvent(new page.window.Event('beforeunload', { cancelable: true }));
+  const visitOtherTask = async (whileThere?: () => void) => {
     for (const number of [2, 1]) {
       const task = button(page, new RegExp(`^Task ${number}:`));
       await task.click();
       await expect(task).toHaveAttribute('aria-current', 'step');
       await waitForLab(page);
+      whileThere?.();
     }
   };
   const commands = () =>
@@ -194,7 +197,7 @@ test('queued commands wait while another task is shown, and then run once', asyn
   for (const line of ['sleep 600', 'echo one', 'echo !$ two', 'vi notes']) await typeLine(page, line);
   await page.keyboard.type('iahead');
   await visitOtherTask();
-  await visitOtherTask();
+  await visitOtherTask(() => expect(warnsOfReload()).toBe(true));
   await expect(terminalOf(page)).toContainText('queued: echo one');
   await page.getByRole('tabpanel').getByRole('button', { name: 'Skip ahead' }).click();
   await page
@@ -205,6 +208,7 @@ test('queued commands wait while another task is shown, and then run once', asyn
   await page
     .eventually(commands)
     .toEqual([['sleep 600', 'echo one', 'echo one two', 'vi notes', 'echo end'], []]);
+  expect(warnsOfReload()).toBe(false);
 });
 
 test('in a lab, which has no palette, Ctrl+K cuts the line', async () => {

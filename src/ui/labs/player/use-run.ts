@@ -1,8 +1,9 @@
 /** The effects of a run: its cluster, its clock and grading. */
 import { useEffect } from 'react';
+import { useLeaveWarning } from '../../kit/use-leave-warning.ts';
 import { useSession } from '../../session/hooks.ts';
 import { useConnectEngine } from '../state/check-lab.ts';
-import { isRunFinished, useLabs } from '../state/store.ts';
+import { isRunFinished, type LabTask, useLabs } from '../state/store.ts';
 import { playTask } from './play-task.ts';
 import { finishRun, gradeEndedTasks, isUngraded } from './submit.ts';
 
@@ -39,7 +40,12 @@ function useGrading(): void {
   }, [connect, isDue]);
 }
 
+const hasQueuedCommands = ({ attempt, typedAhead = [] }: LabTask): boolean =>
+  !attempt.isSubmitted && typedAhead.some(({ commands }) => commands.length > 0);
+
 export function useRun(): void {
+  // Queued commands are not saved. The open task's terminals warn about their own.
+  useLeaveWarning(useLabs(({ tasks }) => tasks.some(hasQueuedCommands)));
   useDeadline();
   useTaskSession();
   useGrading();

@@ -6,6 +6,7 @@ import { useText } from '../../kit/i18n.ts';
 import { useScreenScale } from '../../kit/screen-scale.ts';
 import { onSystemColoursChange } from '../../kit/theme-colours.ts';
 import { useIsTouch } from '../../kit/use-is-touch.ts';
+import { useLeaveWarning } from '../../kit/use-leave-warning.ts';
 import {
   usePermits,
   useSession,
@@ -80,6 +81,7 @@ export function TerminalView({ id }: TerminalViewProps) {
     heldKeys,
   } = useStore(input.store);
   const queue = useQueue(id, typedAhead);
+  useLeaveWarning(queue.length > 0);
   const isRestoring = useSessionState(isClusterPending);
   const box = useRef<HTMLDivElement>(null);
   useTimeAttribute(box);
