@@ -341,7 +341,7 @@ export function drawAcross(sketch: Sketch, outcome: Outcome): boolean {
   drawFloor(sketch, rows, actors, places);
   drawPlane(sketch, rows, outcome);
   drawRecords(sketch, rows.etcd, slots, records, outcome);
-  if (actors.length === 0) drawIdle(sketch, rows.actors);
+  if (actors.length === 0) drawIdle(sketch, rows.actors, outcome);
   const boxes = actors.length > 0 ? drawActors(sketch, actors, places, rows.actors, outcome) : [];
   const place = rect(rightOf(area) - width, area.y, width, area.height - footer - 6);
   const nodes = width > 0 ? drawNodes(sketch, place, tail, outcome) : [];

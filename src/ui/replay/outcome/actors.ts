@@ -7,6 +7,7 @@ import {
   centred,
   clipped,
   code,
+  failureMark,
   icon,
   INK,
   QUIET,
@@ -19,6 +20,7 @@ import {
 import type { Sketch } from '../../shapes/sketch.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
 import { linesBox } from '../parts/lines-box.ts';
+import { isDown } from '../parts/places.ts';
 import { nodeNamesOf } from './nodes.ts';
 import type { Stage } from './path.ts';
 import { noteColourOf, type Outcome, spanOfHop, stagePaint, stopMark } from './pieces.ts';
@@ -144,17 +146,27 @@ const foldedTitle = (id: 'controllers' | 'scheduler', name: string, colour: stri
   );
 
 /** It may have made routine writes, which a story leaves out, so it is only named. */
-function idleBox(id: 'controllers' | 'scheduler', width: number): Box {
+function idleBox(id: 'controllers' | 'scheduler', width: number, { cluster }: Outcome): Box {
   const name = id === 'scheduler' ? 'kube-scheduler' : CONTROLLERS;
   const title = panelTitle(id, name, 16, { colour: QUIET });
+  const isBroken = isDown(cluster, name);
+  const mark = isBroken && failureMark(14);
+  const room = width - 8 - (mark ? mark.width + GAP : 0);
+  const named = title.width < room ? title : foldedTitle(id, name, QUIET);
   return centred(
-    { id, grow: 1, paint: panelPaint({ emphasis: 'muted' }) },
-    title.width < width - 8 ? title : foldedTitle(id, name, QUIET),
+    { id, grow: 1, paint: panelPaint({ emphasis: 'muted', isBroken }) },
+    mark ? row({ gap: GAP }, named, mark) : named,
   );
 }
 
 /** Fills the ends of the row with the components that take no part, and returns what is left of it. */
-function drawIdleEnds(sketch: Sketch, stages: readonly Stage[], places: readonly Rect[], at: Rect): Rect {
+function drawIdleEnds(
+  sketch: Sketch,
+  stages: readonly Stage[],
+  places: readonly Rect[],
+  at: Rect,
+  outcome: Outcome,
+): Rect {
   const lacks = (place: Stage['place']) =>
     stages.every((stage) => stage.place !== place && stage.place !== 'other');
   const [left, free] = [
@@ -162,11 +174,11 @@ function drawIdleEnds(sketch: Sketch, stages: readonly Stage[], places: readonly
     rightOf(at) - rightOf(places.at(-1) as Rect) - 2 * GAP,
   ];
   if (lacks('controllers') && left >= IDLE_WIDTH) {
-    sketch.fill(idleBox('controllers', left), { ...at, width: left });
+    sketch.fill(idleBox('controllers', left, outcome), { ...at, width: left });
     return { ...at, x: at.x + left + GAP, width: at.width - left - GAP };
   }
   if (!lacks('scheduler') || free < IDLE_WIDTH) return at;
-  sketch.fill(idleBox('scheduler', free), { ...at, x: rightOf(at) - free, width: free });
+  sketch.fill(idleBox('scheduler', free, outcome), { ...at, x: rightOf(at) - free, width: free });
   return { ...at, width: at.width - free - GAP };
 }
 
@@ -198,7 +210,7 @@ export function drawActors(
   whole: Rect,
   outcome: Outcome,
 ): readonly Rect[] {
-  const at = drawIdleEnds(sketch, stages, given, whole);
+  const at = drawIdleEnds(sketch, stages, given, whole, outcome);
   // The last panel reaches to the end of the row, and the first to its start unless an idle one is there.
   const places = given.map((place, i) => {
     const x = i === 0 && stages[0]?.place !== 'controllers' ? at.x : place.x;
@@ -232,10 +244,14 @@ export function drawActors(
 }
 
 /** The row of a path without actors. */
-export function drawIdle(sketch: Sketch, at: Rect): void {
+export function drawIdle(sketch: Sketch, at: Rect, outcome: Outcome): void {
   const half = at.width / 2;
   sketch.fill(
-    row({ gap: GAP, align: 'stretch' }, idleBox('controllers', half), idleBox('scheduler', half)),
+    row(
+      { gap: GAP, align: 'stretch' },
+      idleBox('controllers', half, outcome),
+      idleBox('scheduler', half, outcome),
+    ),
     at,
   );
 }

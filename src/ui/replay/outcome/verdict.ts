@@ -198,6 +198,18 @@ function waitOf(entry: KeyedObject, word: string, { cluster }: Result): Trouble[
   return isPropagated(trace, entry.key, us) ? 'propagating' : 'unpropagated';
 }
 
+/** Only its controller updates a workload's status, so without one the Pods themselves are counted. */
+function readyCountOf(object: KubeObject, cluster: Snapshot): number | undefined {
+  const isStale =
+    WORKLOAD.test(object.kind) && object.kind !== 'Job' && isDown(cluster, 'kube-controller-manager');
+  if (!isStale || isKarmadaControlPlane(cluster.trace, cluster.us)) return objectStatus(object)?.ready;
+  return cluster.podsOf(object).filter((pod) => isPodActive(pod) && isPodReady(pod)).length;
+}
+
+/** Its status still counts Pods that are no longer ready. */
+const hasLostPods = (object: KubeObject, cluster: Snapshot): boolean =>
+  (readyCountOf(object, cluster) ?? 0) < (objectStatus(object)?.ready ?? 0);
+
 function troubleNameOf(entry: KeyedObject, result: Result): Trouble['name'] | undefined {
   const { object } = entry;
   if (object.kind === 'Pod') return podTroubleOf(entry, result);
@@ -205,6 +217,7 @@ function troubleNameOf(entry: KeyedObject, result: Result): Trouble['name'] | un
   if (hasSelector(object) && endpointCountOf(object, result.cluster) === 0) return 'endpoints';
   if (isUnserved(entry, result.cluster)) return 'unserved';
   if (isHeldByPause(entry, result)) return 'paused';
+  if (hasLostPods(object, result.cluster)) return 'controllersDown';
   const { glyph = 'ready', word = '' } = objectStatus(object) ?? {};
   // A custom resource may have a phase whose meaning we do not know.
   if (glyph === 'ready' || glyph === 'unknown' || INTENDED.test(word)) return undefined;
@@ -272,8 +285,8 @@ function extentOf(troubles: readonly Trouble[], subjects: readonly KeyedObject[]
   const isJob = tops[0]?.object.kind === 'Job';
   const counts = subjects
     .filter(({ object: { kind } }) => WORKLOAD.test(kind) && (kind === 'Job') === isJob)
-    .map(({ object }) => objectStatus(object));
-  const sum = (field: 'ready' | 'desired') => counts.reduce((n, one) => n + (one?.[field] ?? 0), 0);
+    .map(({ object }) => ({ ready: readyCountOf(object, cluster), desired: objectStatus(object)?.desired }));
+  const sum = (field: 'ready' | 'desired') => counts.reduce((n, one) => n + (one[field] ?? 0), 0);
   const bare =
     isJob || counts.length === 0
       ? []
