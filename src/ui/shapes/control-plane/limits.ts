@@ -29,6 +29,9 @@ interface Room extends Size {
   readonly past: string;
 }
 
+/** From this width on, a Pod's bar has room for its whole label. */
+const WIDE_MIN = 600;
+
 interface Metrics {
   readonly unit: number;
   readonly columnsMax: number;
@@ -46,6 +49,12 @@ function metricsOf(top: number, hasFloor: boolean, scale: Scale, room: Room | un
     columnsMax: scale === SMALL ? 6 : 10,
     note: SMALL.label,
   };
+}
+
+/** A low chart has the small scale too, however wide it is. */
+function lettersMaxOf(scale: Scale, room: Room | undefined): number {
+  if (scale === SMALL && (room?.width ?? 0) < WIDE_MIN) return 12;
+  return scale.subject < 20 ? 26 : 32;
 }
 
 function axisBox(axis: string, size: number, room: Room | undefined, pastWidth: number): Box | false {
@@ -71,7 +80,7 @@ export function limitsBox(
   const labelOf = (pod: StackedPod) =>
     unit - 2 * inset >= label * 1.25 &&
     code(
-      elide(pod.label, isSmall ? 12 : subject < 20 ? 26 : 32),
+      elide(pod.label, lettersMaxOf(scale, room)),
       room && unit > 50 ? (subject + label) / 2 : label,
       blockLook(pod, colour).ink,
     );
