@@ -156,6 +156,26 @@ test('a teacher tries something in the middle of a lesson, and returns to the sa
   await page.eventually(place).toEqual(before);
 });
 
+test('after a change in the lesson’s own cluster, a notice leads back to the unchanged step', async () => {
+  const page = await openPage('/#rolling-update:4', PROJECTOR);
+  const notice = page.getByText(/may no longer match/);
+  await page.keyboard.press('p');
+  await promptOf(page).getByRole('button', { name: 'Terminal' }).click();
+  await runInTerminal(page, 'kubectl get pods');
+  await runInTerminal(page, 'kubectl delete deployment typo');
+  await expect(notice).toHaveCount(0);
+  await runInTerminal(page, 'kubectl delete deployment shop');
+  await page.keyboard.press('PageDown');
+  await expect(page.getByText(/^Step 5 of/)).toBeVisible();
+  await expect(notice).toBeVisible();
+
+  await button(page, 'Restart at step 4').click();
+  await expect(page.getByText(/^Step 4 of/)).toBeVisible();
+  await expect(notice).toHaveCount(0);
+  await promptOf(page).getByRole('button', { name: 'Terminal' }).click();
+  expect(await runInTerminal(page, 'kubectl get deployments')).toContain('shop');
+});
+
 test('R replays the latest action of a lesson up to the current step, and returns to that step', async () => {
   const page = await openPage('/#it-comes-back@6', PROJECTOR);
   const { session } = page;

@@ -1,6 +1,7 @@
 /** What runs while a lesson or a counterexample is on screen. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { watchForChanges } from '../../lesson-state/changed-cluster.ts';
 import { isBranchOfLesson, lessonOnBranch, setResumableLesson } from '../../lesson-state/lesson-branches.ts';
 import { loadedLessonOf, resumeLesson } from '../../lesson-state/lesson-lifecycle.ts';
 import { savedProgressOf, saveProgress } from '../../lesson-state/progress.ts';
@@ -61,12 +62,15 @@ export function activateLesson(session: Session, id: string): () => void {
       pendingVerdict(session.wholeTrace, moments, moment, savedProgressOf(id)) !== null,
     takesNext: () => uncoverQuestion(session),
   });
+  const player = playerStore.getState();
+  const unwatch = player && watchForChanges(session, player.lesson, player.reading);
   const unfollow = onClusterChange(session, (change) => {
     if (isStillLesson(session, id, change)) saveProgress(id, { branch: session.state.branch });
     else followToOtherCluster(session, change);
   });
   return () => {
     unfollow();
+    unwatch?.();
     detach();
     setResumableLesson(id);
   };
