@@ -176,6 +176,47 @@ test('after a change in the lesson’s own cluster, a notice leads back to the u
   expect(await runInTerminal(page, 'kubectl get deployments')).toContain('shop');
 });
 
+test('the clicker’s black key works in the open terminal, unless a line is being typed', async () => {
+  const page = await openPage('/#it-comes-back:3', PROJECTOR);
+  await page.keyboard.press('p');
+  await expect(page.getByText(/^Step 3 of/)).toBeVisible();
+  await promptOf(page).getByRole('button', { name: 'Terminal' }).click();
+  await page.locator('[data-session="t1"]').getByRole('textbox').focus();
+  await page.keyboard.press('PageDown');
+  await page.keyboard.press('.');
+  expect(page.session.state.overlay).toBe('black');
+  await page.keyboard.press('.');
+
+  await page.locator('[data-session="t1"]').getByRole('textbox').focus();
+  await page.keyboard.paste('ls ');
+  await page.keyboard.press('PageDown');
+  await page.keyboard.press('.');
+  expect(page.session.state.overlay).toBeNull();
+});
+
+test('the clicker’s start key does not reload the page in Present', async () => {
+  const page = await openPage('/#it-comes-back:3', PROJECTOR);
+  const reloads = () =>
+    page.window.document.body.dispatchEvent(
+      new page.window.KeyboardEvent('keydown', { key: 'F5', bubbles: true, cancelable: true }),
+    );
+  expect(reloads()).toBe(true);
+  await page.keyboard.press('p');
+  await expect(button(page, 'Tools')).toBeVisible();
+  expect(reloads()).toBe(false);
+});
+
+test('the Playground leads back to the lesson without leaving Present', async () => {
+  const page = await openPage('/#it-comes-back:3', PROJECTOR);
+  await page.keyboard.press('p');
+  await button(page, 'Tools').click();
+  await button(page, 'Playground').click();
+  await expectPlace(page, 'playground');
+  await promptOf(page).getByRole('button', { name: 'Back to the lesson' }).click();
+  await expect(page.getByText(/^Step 3 of/)).toBeVisible();
+  expect(page.session.state.presenting).not.toBeNull();
+});
+
 test('R replays the latest action of a lesson up to the current step, and returns to that step', async () => {
   const page = await openPage('/#it-comes-back@6', PROJECTOR);
   const { session } = page;

@@ -1,10 +1,17 @@
 /** Recognizes the branches on which lessons run. */
+import { lessonCards } from '../../lessons/catalog.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { formerTitlesOf } from '../../lessons/former-titles.ts';
 import type { Session } from '../session/session.ts';
 import { needsLegacyCluster } from '../storage/worlds.ts';
 import { allLessonCards } from './custom-lessons.ts';
-import { allProgress, type ProgressByLesson, replaceAllProgress, savedProgressOf } from './progress.ts';
+import {
+  allProgress,
+  type ProgressByLesson,
+  replaceAllProgress,
+  savedProgressOf,
+  useSavedProgress,
+} from './progress.ts';
 
 /** True if the branch that a lesson ran on is still there: then one can go on with it. */
 export function canResumeLesson(session: Session, id: string): boolean {
@@ -54,4 +61,10 @@ export function isRunOfCounterexample(session: Session, branch: string, { texts 
 export function setResumableLesson(left: string | null): void {
   const all = Object.entries(allProgress()).map(([id, saved]) => [id, { ...saved, isLeft: id === left }]);
   replaceAllProgress(Object.fromEntries(all) as ProgressByLesson);
+}
+
+/** The unfinished lesson to which a way back is offered. */
+export function useLeftLesson() {
+  const progress = useSavedProgress();
+  return lessonCards.find(({ id }) => progress[id]?.isLeft === true && !progress[id].isDone);
 }

@@ -2,13 +2,12 @@
 import { Undo2, X } from 'lucide-react';
 import { Fragment, type RefObject, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { lessonCards } from '../../../lessons/catalog.ts';
 import { dialStepOf } from '../../../lessons/format/dial.ts';
 import { hasBlanks } from '../../../lessons/format/has-blanks.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { isKeyboardFocusLost } from '../../kit/lost-focus.ts';
-import { setResumableLesson } from '../../lesson-state/lesson-branches.ts';
+import { setResumableLesson, useLeftLesson } from '../../lesson-state/lesson-branches.ts';
 import { lessonLabel } from '../../lesson-state/lesson-label.ts';
 import { asLessonStep } from '../../narration/story-step.ts';
 import { useAtPlayhead, useSession, useSessionState, useStoryStep } from '../../session/hooks.ts';
@@ -69,8 +68,7 @@ function LessonControls() {
 function ResumeButton() {
   const t = useText();
   const session = useSession();
-  const progress = useSavedProgress();
-  const left = lessonCards.find(({ id }) => progress[id]?.isLeft === true && !progress[id].isDone);
+  const left = useLeftLesson();
   if (left === undefined) return null;
   return (
     <LessonExitSlot>

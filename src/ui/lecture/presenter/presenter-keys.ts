@@ -4,7 +4,9 @@ import { pageCommands } from '../../panels/commands/commands.ts';
 import { commandOfKey, type KeyPress, keyPressOf, singleKeyLabel } from '../../panels/commands/keys.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import { useSessionState } from '../../session/hooks.ts';
+import type { Session } from '../../session/session.ts';
 import type { CustomShortcuts, SessionState } from '../../session/state.ts';
+import { terminalInputOf } from '../../widgets/terminal-input/terminal-input.ts';
 import { type PresenterController, showPressedKey } from './presenter-controller.ts';
 import { type PresenterCommand, presenterCommands } from './presenter-commands.ts';
 
@@ -83,13 +85,18 @@ interface Habit {
   isClicking: boolean;
 }
 
+function isEmptyPrompt(focused: Element, session: Session): boolean {
+  if (focused.matches('[data-prompt] input')) return (focused as HTMLInputElement).value === '';
+  const terminal = focused.closest('.xterm')?.closest<HTMLElement>('[data-session]')?.dataset['session'];
+  return terminal !== undefined && terminalInputOf(session, terminal).state.line.text === '';
+}
+
 /** Whether a key is meant for what has the focus. A clicker's never is; Space and arrows are only for who came there by Tab. */
-function isTaken({ key, target }: KeyboardEvent, { isTabbed, isClicking }: Habit): boolean {
+function isTaken({ key, target }: KeyboardEvent, { isTabbed, isClicking }: Habit, session: Session): boolean {
   const focused = (target as Node | null)?.ownerDocument?.activeElement;
   if (isClicker(key) || !focused) return false;
   // The prompt keeps the focus for the next command, while the clicker plays the last one.
-  if (isClicking && focused.matches('[data-prompt] input') && (focused as HTMLInputElement).value === '')
-    return false;
+  if (isClicking && isEmptyPrompt(focused, session)) return false;
   if (focused.closest(TYPED) !== null || focused.closest(OVER) !== null) return true;
   if (key.startsWith('Arrow') && focused.matches('main [role="slider"], [data-node]')) return true;
   return isTabbed && (key === ' ' || key.startsWith('Arrow')) && !focused.matches('body, #map');
@@ -125,7 +132,7 @@ function answer(event: KeyboardEvent, controller: PresenterController, habit: Ha
   const press = keyPressOf(event);
   const isBlack = state.overlay === 'black';
   const meaning = meaningOf(press, controller);
-  if (!isBlack && (meaning === null || isTaken(event, habit))) return;
+  if (!isBlack && (meaning === null || isTaken(event, habit, controller.session))) return;
   if (isLetter(press) && !press.ctrlOrMeta && !state.shortcutsOn && !isBlack) return;
   event.preventDefault();
   event.stopPropagation();
@@ -150,6 +157,8 @@ function answer(event: KeyboardEvent, controller: PresenterController, habit: Ha
 export function listenToPresenterKeys(target: Window, controller: PresenterController): () => void {
   const habit: Habit = { isTabbed: false, isClicking: false };
   const press = (event: KeyboardEvent): void => {
+    // A clicker's start button sends F5, which would reload the page in front of the class.
+    if (event.key === 'F5' && !event.ctrlKey) event.preventDefault();
     if (event.key === 'Tab') habit.isTabbed = true;
     habit.isClicking = isClicker(event.key) || (habit.isClicking && isBlackKey(event.key));
     // The playlist page covers the lecture, and may be stepping through it to make slides.
