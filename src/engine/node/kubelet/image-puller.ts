@@ -1,5 +1,6 @@
 /** Sees that an image is there. Models images/image_manager.go, with pulls one after the other (serializeImagePulls). */
 import { formatDurationUs } from '../../../base/go/duration.ts';
+import { parseImageReference } from '../../../kube/notation/image-reference.ts';
 import { localBuildNotice } from '../../../kube/support/stand-ins.ts';
 import { pullFailurePrefix } from '../../../kube/pods/pull-failure.ts';
 import { stateWith } from './draft.ts';
@@ -29,14 +30,17 @@ function repositoryOf(image: string): string {
 }
 
 /** What is wrong with an image's name; empty when nothing. */
-export function imageNameError(image: string): string {
+export function imageNameError(image: string, { context }: Env): string {
   const repository = repositoryOf(image);
   if (repository === '') return `couldn't parse image name "${image}": invalid reference format`;
   const first = repository.split('/', 1)[0] ?? '';
   const path = first.includes('.') || first.includes(':') ? repository.slice(first.length + 1) : repository;
   if (path.toLowerCase() !== path)
     return `couldn't parse image name "${image}": invalid reference format: repository name (${path}) must be lowercase`;
-  return '';
+  // Earlier releases tried to pull any other name, and their runs depend on it.
+  if (context.isRunBefore('0.5.0')) return '';
+  const reference = parseImageReference(image);
+  return typeof reference === 'string' ? `couldn't parse image name "${image}": ${reference}` : '';
 }
 
 function refuse(

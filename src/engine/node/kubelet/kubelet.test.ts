@@ -248,6 +248,16 @@ describe('images', () => {
     expect(w.last().status?.containerStatuses?.[0]?.imageID).toMatch(/^docker\.io\/library\/nginx@sha256:/);
   });
 
+  it.each(['nginx：1.27', 'nginx 1.27', 'nginx:', 'http://nginx'])('does not try to pull %s', (image) => {
+    const w = world([{ atUs: 2 * S, object: pod('bad', { image }) }]);
+    w.run(8 * S);
+    expect(w.last().status?.containerStatuses?.[0]?.state?.waiting).toEqual({
+      reason: 'InvalidImageName',
+      message: `Failed to apply default image tag "${image}": couldn't parse image name "${image}": invalid reference format`,
+    });
+    expect(w.cri()).not.toContain('PullImage');
+  });
+
   it('refuses a name that cannot be read', () => {
     const w = world([{ atUs: 2 * S, object: pod('bad', { image: 'local/UPPER:1' }) }]);
     w.run(8 * S);

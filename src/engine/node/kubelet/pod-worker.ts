@@ -192,7 +192,7 @@ function beginContainer(state: KubeletState, worker: PodWorker, view: ContainerV
   const now = known.pods.get(worker.uid) as PodWorker;
   if (isWaiting) return proceed(known, now, env);
   const { image = '', imagePullPolicy } = containerSpec(worker, view.name);
-  const wrong = imageNameError(image);
+  const wrong = imageNameError(image, env);
   if (wrong !== '') {
     const { state: told } = refuseName(known, now, view.name, image, wrong, env);
     return proceed(told, told.pods.get(worker.uid) as PodWorker, env);
