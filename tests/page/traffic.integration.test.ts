@@ -76,6 +76,12 @@ test('failing requests are marked in the scene, and lead to their diagnosis', as
 
   await expect(buttonOf(page, /^Clients, .*All requests fail/)).toBeVisible();
   await expect(buttonOf(page, /^Service web, .*listens on port 8080/)).toBeVisible();
+  await expect(panel).toContainText('All requests fail');
+  await panel.getByRole('button', { name: 'Stop' }).click();
+  await advanceBy(page, 1_000_000);
+  await expect(panel).toContainText('The last requests failed');
+  await panel.getByRole('button', { name: 'Send requests' }).click();
+  await advanceBy(page, 5_000_000);
   await panel.getByRole('button', { name: 'Show diagnosis' }).click();
   await expect(page.getByRole('tabpanel', { name: /^Diagnosis/ })).toContainText('spec.ports[0].targetPort');
 });

@@ -68,6 +68,22 @@ describe('the network between Pods loses packets', () => {
     expect(tracked()).toEqual([0, 0, 0]);
   });
 
+  test.each([
+    ['one node', 'kernel/node-2', true],
+    ['every request', 'clients', false],
+  ])(
+    'traffic that stops while %s hangs keeps the successes only if there were any',
+    (_, from, hasSuccesses) => {
+      const { act, clients } = rig('standard');
+      const traffic = { url: 'http://192.0.2.10:30080/', perSecond: 20, keptConnections: 0, headers: [] };
+      act({ kind: 'traffic', traffic }, 2);
+      act({ kind: 'fault', fault: { kind: 'cut', from, to: 'kernel/node-1' } }, 4);
+      act({ kind: 'traffic', traffic: { ...traffic, perSecond: 0 } }, 1);
+      expect(clients().recent.at(-1)).toBe('ETIMEDOUT');
+      expect(clients().recent.includes('200')).toBe(hasSuccesses);
+    },
+  );
+
   test('a DNS question that is lost is asked again after the time-out of /etc/resolv.conf', () => {
     const { timeline, simulator, act } = rig('add-ons');
     const from = simulator.trace.length;

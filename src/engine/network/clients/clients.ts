@@ -2,6 +2,7 @@
 import { SmallMap } from '../../../base/collections/small-map.ts';
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { Traffic } from '../../../protocol/action.ts';
+import { isStalled } from '../../../protocol/request-outcome.ts';
 import type { Context, Delivery, Part } from '../../sim/part.ts';
 import {
   callSocket,
@@ -140,22 +141,29 @@ function hangUp(state: ClientsState, config: ClientsConfig, context: Context): C
   return { ...state, sockets, idle: [] };
 }
 
+/** Requests that were still waiting when the traffic stopped have timed out, as far as anyone will know. */
+function recentAtStop(state: ClientsState, nowUs: number): Pick<ClientsState, 'recent' | 'recentAtUs'> {
+  const { recent, recentAtUs, waiting, traffic } = state;
+  const isOverdue = (untilUs: number) => untilUs - PATIENCE_IN_US + LOOK_EVERY_IN_US < nowUs;
+  if (![...waiting.values()].some(isOverdue)) return { recent, recentAtUs };
+  // If other requests were still answered, only some have failed.
+  const hasAnswers = !isStalled(
+    { waiting: waiting.size, recentAtUs, perSecond: traffic?.perSecond ?? 0 },
+    nowUs,
+  );
+  return { recent: [...(hasAnswers ? recent.slice(1 - RECENT_COUNT) : []), 'ETIMEDOUT'], recentAtUs: nowUs };
+}
+
 function begin(state: ClientsState, traffic: Traffic, config: ClientsConfig, context: Context): ClientsState {
   if (parseTargetUrl(traffic.url) === undefined) {
     context.note('clients.nowhere', { url: traffic.url });
     return state;
   }
   const host = traffic.headers.findLast(([name]) => name.toLowerCase() === 'host')?.[1] ?? '';
-  // Requests that were still waiting when the traffic stopped have timed out, as far as anyone will know.
-  const hasStalled = [...state.waiting.values()].some(
-    (untilUs) => untilUs - PATIENCE_IN_US + LOOK_EVERY_IN_US < context.nowUs,
-  );
   const isStop = traffic.perSecond === 0 && traffic.url === state.traffic?.url;
   const next: ClientsState = {
     ...hangUp(state, config, context),
-    ...(isStop
-      ? hasStalled && { recent: ['ETIMEDOUT'], recentAtUs: context.nowUs }
-      : { host, recent: [], recentAtUs: context.nowUs }),
+    ...(isStop ? recentAtStop(state, context.nowUs) : { host, recent: [], recentAtUs: context.nowUs }),
     traffic,
     sent: 0,
     waiting: SortedMap.empty(),
