@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { lessonCards } from '../../src/lessons/catalog.ts';
 import type { Locator } from './driver/locator.ts';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
@@ -71,6 +72,16 @@ test('results replace the course only while a search or a filter is in use', asy
 
   await button(page, 'Playlists').click();
   await expect(page.getByRole('dialog', { name: 'Playlists' })).toBeVisible();
+});
+
+test('the count of finished lessons includes lesson 1', async () => {
+  const page = await openLearn();
+  const lessons = { 'first-page': { done: true }, 'it-comes-back': { done: true } };
+  const text = JSON.stringify({ kind: 'kube-orrery.lessons', version: 1, lessons });
+  await page.locator('main footer input[type="file"]').setInputFiles(new File([text], 'progress.json'));
+  await page.getByRole('main').getByRole('button', { name: 'Clear', exact: true }).click();
+  await page.getByRole('main').getByRole('button', { name: 'Undo' }).click();
+  await expect(page.locator('main footer')).toContainText(`2 of ${lessonCards.length + 1} done`);
 });
 
 test('imported progress moves the primary button, can be cleared and restored, and continues at its step', async () => {
