@@ -45,6 +45,8 @@ export interface DryRun {
   readonly error?: string;
   /** The only blank whose value is rejected even if the others are right, and the end of its path. */
   readonly culprit?: { readonly blank: number; readonly field: string } | undefined;
+  /** A blank's own key, if it was typed before the value, as in `app=db`. */
+  readonly repeatedKey?: string | undefined;
 }
 
 export interface TaskCheckState {

@@ -26,6 +26,8 @@ const TASKS: readonly (readonly [lesson: string, mistake: Values, reason: RegExp
     /^Rejected: `spec.*'selector' does not match template/,
     ['db', 'db'],
   ],
+  ['which-pods-are-mine', ['app: db', 'app: db'], /only the value.*`app` is already/, ['db', 'db']],
+  ['service-types', ['app=db', '6379'], /only the value.*`app` is already/, ['db', '6379']],
   ['service-types', ['db', '80'], /Nothing listens on port `80`/, ['db', '6379']],
   ['name-of-another-namespace', ['db'], /from-bakery.*bad address/, ['db.default.svc.cluster.local']],
   ['readiness-takes-a-pod-out', ['6379', '5s'], /periodSeconds` must be a whole number/, ['6379', '5']],

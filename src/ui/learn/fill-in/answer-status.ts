@@ -1,6 +1,7 @@
 /** What the callout says about an answer: its preview, or why its check failed. */
 import { fullWidthCharacterIn } from '../../../base/encoding/full-width.ts';
 import type { BrokenReason } from '../../../kube/relations/relation.ts';
+import type { DryRun } from '../../../protocol/step-manifest.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { ManifestRecord } from '../../forms/api/manifest/read-record.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -15,7 +16,9 @@ const quoted = (text: string): string =>
   (text.length > ERROR_LENGTH_MAX ? `${text.slice(0, ERROR_LENGTH_MAX)}…` : text).replaceAll('`', "'");
 
 /** kube-apiserver's reason, without the object or patch that it quotes first. The terminal has the whole message. */
-function refusalOf(error: string, culprit: string | undefined): Text {
+function refusalOf(error: string, { culprit: blank, repeatedKey }: DryRun): Text {
+  if (repeatedKey !== undefined) return say('status.refused.key', { key: repeatedKey });
+  const culprit = blank?.field;
   const field = /unrecognized type: int/.test(error)
     ? culprit
     : /cannot unmarshal .* into Go struct field \S*?(\w+) of type int/.exec(error)?.[1];
@@ -78,7 +81,7 @@ export function answerStatus(
   if (phase === 'applying') return [say('status.checking')];
   if (isUnchecked) return [say('status.broken')];
   const fullWidth = fullWidthIn(values);
-  if (dryRun?.error !== undefined) return [fullWidth ?? refusalOf(dryRun.error, dryRun.culprit?.field)];
+  if (dryRun?.error !== undefined) return [fullWidth ?? refusalOf(dryRun.error, dryRun)];
   const cause = causeOf(relations.find(({ broken }) => broken)?.broken, fullWidth);
   const failed = results?.find(({ passed }) => !passed);
   if (failed !== undefined) {

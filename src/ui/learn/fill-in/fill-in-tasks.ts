@@ -204,7 +204,10 @@ export class FillInTasks {
     await this.#session.waitForFrontier(atUs);
     const result = await dryRun(this.#session, atUs, commandWith(task, whole), task.manifest.object);
     const culprit = result?.error === undefined ? undefined : await this.#culpritOf(task, atUs, whole);
-    return result && { ...result, culprit, values: values.map((value) => value.trim()) };
+    const repeatedKey = blanksOf(task.manifest)
+      .map(({ path }) => String(path.at(-1)))
+      .find((key, i) => ['=', ':'].some((sign) => whole[i]?.startsWith(key + sign)));
+    return result && { ...result, culprit, repeatedKey, values: values.map((value) => value.trim()) };
   }
 
   /** The error of a patch names no field, so each value is tried among the right ones. */
