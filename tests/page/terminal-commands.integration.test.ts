@@ -39,6 +39,17 @@ test('a Pod is run, inspected and deleted from the terminal', async () => {
   await expect(podsTable(page)).toContainText('No Pods yet');
 });
 
+test('clear hides what came before it at the same instant, and not what comes after', async () => {
+  const page = await openPaused();
+  await runInTerminal(page, 'kubectl run a --image=bad:');
+  await typeLine(page, 'clear');
+  await expect(terminalOf(page)).not.toContainText('Invalid image name');
+  await runInTerminal(page, 'kubectl run b --image=worse:');
+  await expect(terminalOf(page)).toContainText('$ kubectl run b');
+  await expect(terminalOf(page)).toContainText('Invalid image name "worse:"');
+  await expect(terminalOf(page)).not.toContainText('"bad:"');
+});
+
 test('a Deployment is created, updated, rolled back and scaled from the terminal', async () => {
   const page = await openPaused();
   const run = (line: string) => runInTerminal(page, line);

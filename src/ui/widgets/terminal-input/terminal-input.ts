@@ -433,7 +433,8 @@ export class TerminalInput {
   }
 
   private say(entry: LocalEntry): void {
-    this.set({ local: [...this.state.local, entry] });
+    const afterId = this.session.trace.logsOf(this.id, entry.atUs).at(-1)?.id ?? -1;
+    this.set({ local: [...this.state.local, { ...entry, afterId }] });
   }
 
   /** The time that the terminal shows. During a story, that is where the player returns to. */

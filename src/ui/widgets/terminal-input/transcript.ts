@@ -4,11 +4,15 @@ import { commandsIn, type TerminalCommand } from '../../trace/terminal-commands.
 import { sanitizeTerminalText } from '../../../base/encoding/terminal-text.ts';
 
 /** Something that the page itself printed; the engine knows nothing of it. */
-export type LocalEntry =
+export type LocalEntry = (
   | { readonly kind: 'said'; readonly atUs: number; readonly line: string; readonly text: string }
   | { readonly kind: 'comment'; readonly atUs: number; readonly text: string }
   /** Hides everything before it. */
-  | { readonly kind: 'clear'; readonly atUs: number };
+  | { readonly kind: 'clear'; readonly atUs: number }
+) & {
+  /** The terminal's last log event when it was printed. While paused, later commands have the same instant. */
+  readonly afterId?: number;
+};
 
 export interface TranscriptLine {
   /** With our own colours. */
@@ -60,14 +64,18 @@ function linesOf(log: LogEvent, sign: string): readonly string[] {
   return lines;
 }
 
+const precedes = ({ atUs, afterId = Infinity }: LocalEntry, log: LogEvent): boolean =>
+  atUs < log.atUs || (atUs === log.atUs && afterId < log.id);
+
 export function terminalTranscriptOf(logs: readonly LogEvent[], local: readonly LocalEntry[]): Transcript {
   const commands = new Map(commandsIn(logs).map((command) => [command.prompt, command]));
   let lines: TranscriptLine[] = [];
   let command: TerminalCommand | undefined;
   let sign = '';
   let next = 0;
-  const addLocalBefore = (us: number) => {
-    for (let entry = local[next]; entry !== undefined && entry.atUs < us; entry = local[next]) {
+  const addLocalBefore = (log?: LogEvent) => {
+    for (let entry = local[next]; entry !== undefined; entry = local[next]) {
+      if (log !== undefined && !precedes(entry, log)) return;
       next += 1;
       if (entry.kind === 'clear') lines = [];
       else if (entry.kind === 'comment')
@@ -77,14 +85,14 @@ export function terminalTranscriptOf(logs: readonly LogEvent[], local: readonly 
     }
   };
   for (const log of logs) {
-    addLocalBefore(log.atUs);
+    addLocalBefore(log);
     command = commands.get(log) ?? command;
     if (log.stream === 'shell') sign = log.text;
     else if (log.stream !== 'exit')
       for (const [i, text] of linesOf(log, sign).entries())
         lines.push({ text, ...(command && { command }), isPrompt: i === 0 && log.stream === 'prompt' });
   }
-  addLocalBefore(Number.POSITIVE_INFINITY);
+  addLocalBefore();
   const dropped = Math.floor(Math.max(0, lines.length - LINES_MAX) / DROP_BLOCK) * DROP_BLOCK;
   return { lines: lines.slice(dropped), running: command?.exit === null ? command.prompt : null, sign };
 }
