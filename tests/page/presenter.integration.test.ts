@@ -176,6 +176,19 @@ test('after a change in the lesson’s own cluster, a notice leads back to the u
   expect(await runInTerminal(page, 'kubectl get deployments')).toContain('shop');
 });
 
+test('a fault that the lesson does not inject raises the notice too', async () => {
+  const page = await openPage('/#it-comes-back:9', PROJECTOR);
+  const notice = page.getByText(/may no longer match/);
+  await page.keyboard.press('p');
+  await expect(page.getByText(/^Step 9 of/)).toBeVisible();
+  expect(page.session.trace.faultHistory.flatMap(({ faults }) => faults)).not.toEqual([]);
+  await expect(notice).toHaveCount(0);
+  await page.input(() =>
+    page.session.act({ kind: 'fault', fault: { kind: 'power-off', machine: 'node-1' } }),
+  );
+  await expect(button(page, 'Restart at step 9')).toBeVisible();
+});
+
 test('the clicker’s black key works in the open terminal, unless a line is being typed', async () => {
   const page = await openPage('/#it-comes-back:3', PROJECTOR);
   await page.keyboard.press('p');

@@ -17,6 +17,7 @@ import { loadCatalog } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
 import { answerProblems } from '../../src/ui/learn/player/testing/answer-problems.ts';
 import { type LessonRunResult, runLesson } from '../../src/ui/learn/player/testing/run-lesson.ts';
+import { changedStepOf } from '../../src/ui/lesson-state/changed-cluster.ts';
 import { asLessonStep } from '../../src/ui/narration/story-step.ts';
 import { AREAS } from '../../src/ui/scene/testing/story-problems.ts';
 import { pinLesson } from './lesson-pin.ts';
@@ -63,6 +64,7 @@ function expectOutcome(run: LessonRunResult, expected: readonly string[] = []): 
   const { moments } = run.played.reading.progress(trace);
   expect(moments.map(({ step }) => step.text)).toEqual(lesson.steps.map(({ text }) => text));
   expect(answerProblems(lesson, run)).toEqual([]);
+  expect(changedStepOf(trace, lesson, run.played.reading)).toBeUndefined();
   // The texts explain these answers: if the cluster gives others, the lesson teaches something false.
   const answers = moments
     .filter(({ step }) => step.ask !== null)
