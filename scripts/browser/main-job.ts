@@ -130,7 +130,7 @@ export const TEACHERS_JOB: readonly JobStep[] = [
       await user.visit(`${address}?mode=playground`);
       await user.click('button', 'Present');
       await user.click('button', 'Submit');
-      await user.see(PLAYER);
+      await user.see('[data-presenter][data-look="projector"]');
       await user.stepUntil('[data-stage="true"]', 'and the Pod is running');
     },
   },
