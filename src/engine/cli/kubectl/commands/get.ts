@@ -4,6 +4,7 @@ import { printTable, type PrintTableOptions } from '../../../../kube/printers/pr
 import { tableOf } from '../../../../kube/printers/printers.ts';
 import type { Table } from '../../../../kube/printers/table.ts';
 import { findJsonPath, jsonPathText, relaxedJsonPath } from '../../../../kube/notation/json-path.ts';
+import { compareQuantities, tryParseQuantity } from '../../../../kube/notation/quantity.ts';
 import { apiVersionOf, type KubeList, type KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, listOfFlag, namespaceOf, takesFiles, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { type Format, formatOf, printObjects } from '../output.ts';
@@ -82,9 +83,13 @@ function asTable(body: unknown, target: Target, nowUs: number): Table {
   } as never);
 }
 
-/** Numbers by their size, all else as text; what has no such field comes first. */
+/** Numbers and quantities by their size, all else as text; a missing or null field comes first (sorter.go, isLess). */
 function compare(a: unknown, b: unknown): number {
   if (a === undefined || b === undefined) return a === b ? 0 : a === undefined ? -1 : 1;
+  if (typeof a === 'string' && typeof b === 'string') {
+    const [first, second] = [tryParseQuantity(a), tryParseQuantity(b)];
+    if (typeof first !== 'string' && typeof second !== 'string') return compareQuantities(first, second);
+  }
   const [x, y] = typeof a === 'number' && typeof b === 'number' ? [a, b] : [jsonPathText(a), jsonPathText(b)];
   return x < y ? -1 : x > y ? 1 : 0;
 }
@@ -94,7 +99,7 @@ function sortedBy<T>(items: readonly T[], text: string, objectOf: (item: T) => u
   if (typeof path === 'string') return items;
   const valueOf = (item: T) => {
     const found = findJsonPath(path, objectOf(item));
-    return typeof found === 'string' ? undefined : found[0]?.[0];
+    return typeof found === 'string' ? undefined : (found[0]?.[0] ?? undefined);
   };
   return items.toSorted((a, b) => compare(valueOf(a), valueOf(b)));
 }
