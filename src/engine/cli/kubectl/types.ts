@@ -438,6 +438,8 @@ export interface Shell {
   readonly localClusters?: readonly LocalCluster[];
   /** It replays a release without those, whose Pod names depend on the requests that it sent. */
   readonly isBeforeLocalClusters?: true;
+  /** It replays a release whose kustomize accepted a number as `newTag`. */
+  readonly allowsNumericTags?: true;
   /** The API server's warnings that earlier commands of the line have shown. */
   readonly shownWarnings?: readonly string[];
   /** Set only for `orrery notices`. */

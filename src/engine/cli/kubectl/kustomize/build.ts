@@ -100,13 +100,23 @@ export interface Built {
   readonly warnings: readonly string[];
 }
 
+/** YAML reads an unquoted `newTag: 1.28` as a number. */
+function refuseNumericTags(images: unknown): void {
+  if (Array.isArray(images) && images.some((image) => isObject(image) && typeof image['newTag'] === 'number'))
+    throw new KustomizeError(
+      'invalid Kustomization: json: cannot unmarshal number into Go struct field Image.images.newTag of type string',
+    );
+}
+
 class Build {
   readonly warnings = new Set<string>();
   /** Folders that are being built, outermost first. */
   private readonly open: string[] = [];
   private readonly files: ReadonlyMap<string, string>;
+  private readonly allowsNumericTags: boolean;
 
-  constructor(files: Readonly<Record<string, string>>) {
+  constructor(files: Readonly<Record<string, string>>, allowsNumericTags: boolean) {
+    this.allowsNumericTags = allowsNumericTags;
     this.files = new Map(Object.entries(files).map(([path, text]) => [pathFrom('', path), text]));
   }
 
@@ -166,6 +176,7 @@ class Build {
           `# Warning: '${field}' is deprecated. Please use '${instead}' instead. Run 'kustomize edit fix' to update your Kustomization automatically.`,
         );
     }
+    if (!this.allowsNumericTags) refuseNumericTags(read.value['images']);
     return read.value as Kustomization;
   }
 
@@ -305,8 +316,9 @@ function absorbed(all: readonly Resource[], made: Resource, behavior = 'create')
 export function buildKustomization(
   files: Readonly<Record<string, string>>,
   folder: string,
+  allowsNumericTags = false,
 ): Built | { readonly error: string } {
-  const build = new Build(files);
+  const build = new Build(files, allowsNumericTags);
   try {
     return { objects: build.run(pathFrom('', folder)), warnings: [...build.warnings] };
   } catch (error) {

@@ -36,6 +36,12 @@ const OUTPUT_LINES_PER_SECOND = 500;
 
 type Invocation = Pick<ExternalCall, 'argv' | 'stdin' | 'env' | 'cwd' | 'inputFiles'>;
 
+/** Keeps the outcome of a run that an earlier release recorded. */
+const earlierBehaviourOf = ({ context }: Draft): Partial<Shell> => ({
+  ...(context.isRunBefore(LOCAL_CLUSTERS_RELEASE) && { isBeforeLocalClusters: true }),
+  ...(context.isRunBefore('0.5.0') && { allowsNumericTags: true }),
+});
+
 export function invocationOf(draft: Draft, id: string, machine: string, call: Invocation): Shell {
   const { config, context } = draft;
   const session = sessionOf(draft, id);
@@ -62,7 +68,7 @@ export function invocationOf(draft: Draft, id: string, machine: string, call: In
     ...(images && { images }),
     ...(draft.state.sessions.has(SETUP_SESSION) && !isLabSession(id) && { isStudent: true }),
     ...(localClusters && { localClusters }),
-    ...(context.isRunBefore(LOCAL_CLUSTERS_RELEASE) && { isBeforeLocalClusters: true }),
+    ...earlierBehaviourOf(draft),
     ...(session.shownWarnings && { shownWarnings: session.shownWarnings }),
     ...(call.argv.join(' ').endsWith('orrery notices') && { notices: noticesOf(draft) }),
     ...discoveryOf(draft),
