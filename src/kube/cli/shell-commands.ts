@@ -19,6 +19,7 @@ export function isKubectlCommand(word: string): boolean {
 const SHARED_NAMES: ReadonlyMap<string, RegExp> = new Map([
   ['cp', /\s[^\s-][^\s:]*:/],
   ['diff', /\s(?:-[fk]|--filename|--kustomize)\b/],
+  ['kustomize', /^kustomize(?!\s+(?:build|cfg|completion|create|edit|fn|localize|version)(?:[\s|;&]|$))/],
   ['set', /^set\s+[a-z]/],
   ['wait', /^wait\s+(?:--|[a-z]|-[lfA])/],
 ]);
