@@ -1,6 +1,15 @@
+import { expect, test } from 'vitest';
 import type { Fault } from '../../../protocol/fault.ts';
+import { diagnose } from '../../diagnose.ts';
+import { formatChains } from '../../report.ts';
 import type { App } from '../../testing/app.ts';
-import { type Breakage, testBreakages } from '../../testing/breakage.ts';
+import {
+  type Breakage,
+  FIRST_SEED,
+  SMALL_CLUSTER,
+  startCluster,
+  testBreakages,
+} from '../../testing/breakage.ts';
 
 /** Injects faults, then optionally runs a command that suffers from them. */
 const inject =
@@ -126,3 +135,14 @@ testBreakages([
     names: () => ['/etc/kubernetes/manifests/kube-scheduler.yaml', 'passes `--leader-elekt'],
   },
 ]);
+
+test('a command that reports an exceeded progress deadline is not said to have timed out', () => {
+  const { type, wait, snapshot } = startCluster(SMALL_CLUSTER, FIRST_SEED);
+  type('kubectl create deployment web --image=nginx:absent');
+  type(`kubectl patch deployment web -p '{"spec":{"progressDeadlineSeconds":5}}'`);
+  wait(10);
+  type('kubectl rollout status deployment/web');
+  const report = formatChains(diagnose(snapshot()));
+  expect(report).toContain('exceeded its progress deadline');
+  expect(report).not.toContain('timed out');
+});

@@ -35,7 +35,7 @@ const stalled: Rule = {
   check: (key, snapshot) => {
     const command = stalledCommands(snapshot).find((one) => one.key === key);
     if (command === undefined) return undefined;
-    const claim = text(command.exit === undefined ? 'command.hangs' : 'command.no-answer', {
+    const claim = text(command.exit === undefined ? 'command.hangs' : 'command.failed', {
       line: excerpt(command.line, 44),
     });
     const evidence = command.stderr.slice(-1).map((quote) => ({ label: 'Error', quote }));
