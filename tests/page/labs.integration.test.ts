@@ -123,7 +123,7 @@ test('a mock exam opens from its link, and its result is saved', async () => {
   await waitForLab(page);
   await expect(page.locator('[data-check]')).toHaveCount(0);
   await expect(page.getByRole('heading', { name: 'Hints' })).toHaveCount(0);
-  await expect(page.getByText(/kube-proxy do not run as Pods/)).toBeVisible();
+  await expect(page.getByText(/kube-proxy do not run as Pods/)).toContainText('no cluster DNS');
   await solveLab(page);
   await button(page, 'Flag').click();
   await button(page, 'Next task').click();
@@ -138,6 +138,9 @@ test('a mock exam opens from its link, and its result is saved', async () => {
   await expect(page.getByRole('cell', { name: 'Configuration', exact: true })).toHaveCount(4);
   await page.goto('/?mode=labs');
   await expect(button(page, /^CKAD mock exam/)).toContainText('Your best: 6%');
+  await button(page, /^CKAD mock exam/).click();
+  await button(page, /^Review$/).click();
+  await expect(page.getByRole('region', { name: 'Result by domain' })).toContainText('Not passed');
 });
 
 test('typed text is still there after another task, and in vi after a reload', async () => {

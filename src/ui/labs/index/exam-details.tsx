@@ -14,7 +14,7 @@ import { CopyButton } from '../../kit/copy-button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { useSession } from '../../session/hooks.ts';
-import type { LabProgress } from '../progress/progress.ts';
+import type { LabProgress, MockExamResult } from '../progress/progress.ts';
 import { startRun } from '../state/actions.ts';
 import { randomSeed, runKeyOf } from '../state/run.ts';
 import { isUnfinished, type SavedRun } from '../state/saved-runs.ts';
@@ -81,15 +81,31 @@ export function ExamDetails({ mockExam, progress, runs, onChange }: Props) {
       </table>
       {results.length > 0 && <h4>{t('labs.exam.results')}</h4>}
       {results.map((result) => (
-        <p key={result.seed} className={`${css.result} numbers`}>
-          <StatusGlyph
-            status={passesExam(result.percent) ? 'ready' : 'failed'}
-            word={t(passesExam(result.percent) ? 'labs.passed' : 'labs.notPassed')}
-          />
-          {result.percent}% · {result.date}
-        </p>
+        <PastResult key={result.seed} result={result} runs={runs} />
       ))}
       <p className={css.note}>{t('labs.exam.disclaimer')}</p>
     </section>
+  );
+}
+
+function PastResult({ result, runs }: { readonly result: MockExamResult } & Pick<Props, 'runs'>) {
+  const t = useText();
+  const session = useSession();
+  const key = runKeyOf(mockExamRun(t, result));
+  const finished = runs.find((saved) => saved.key === key && !isUnfinished(saved));
+  const isPassed = passesExam(result.percent);
+  return (
+    <p className={`${css.result} numbers`}>
+      <StatusGlyph
+        status={isPassed ? 'ready' : 'failed'}
+        word={t(isPassed ? 'labs.passed' : 'labs.notPassed')}
+      />
+      {result.percent}% · {result.date}
+      {finished && (
+        <Button size="small" onClick={() => void startRun(session, finished.run)}>
+          {t('labs.exam.review')}
+        </Button>
+      )}
+    </p>
   );
 }
