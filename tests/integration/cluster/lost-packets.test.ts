@@ -99,4 +99,20 @@ describe('the network between Pods loses packets', () => {
     const printed = events.flatMap((event) => (event.kind === 'log' ? [event.text] : []));
     expect(printed.join('\n')).toContain('shop.default.svc.cluster.local');
   });
+
+  test.each([
+    ['-m 3', undefined, /^curl: \(28\) Resolving timed out after 3000 milliseconds$/m],
+    ['--connect-timeout 7', undefined, /^curl: \(28\) Resolving timed out after 7000 milliseconds$/m],
+    ['', undefined, /^curl: \(6\) Could not resolve host: shop$/m],
+    ['-m 3', '0.4.0', /^curl: \(6\) Could not resolve host: shop$/m],
+  ])('curl %s without DNS, recorded by %s', (flag, release, error) => {
+    const { simulator, act } = rig('standard');
+    const line = `kubectl exec deploy/shop -- curl -sS ${flag} shop`;
+    const from = simulator.trace.length;
+    act({ kind: 'kubectl', session: 't1', line, ...(release && { release }) }, 90);
+    const printed = simulator.trace
+      .events(from)
+      .flatMap((event) => (event.kind === 'log' ? [event.text] : []));
+    expect(printed.join('\n')).toMatch(error);
+  });
 });

@@ -21,17 +21,21 @@ const NAME = 'c';
 function scriptOf(
   config: ClientProgramConfig,
   { startedAtUs, turn, memory }: Omit<CallerState, 'task'>,
-  { epochSeconds }: Context,
+  context: Context,
 ) {
   const client =
     CLIENTS.get(config.argv[0]?.split('/').pop() ?? '') ??
     fail(
       `the runtime begins no other programs than those of wires/program.ts, and ${config.argv[0]} is none`,
     );
-  return () =>
-    withOutsideNotices(
-      client({ place: config, args: config.argv.slice(1), startedAtUs, epochSeconds }, turn, memory),
-    );
+  const run = {
+    place: config,
+    args: config.argv.slice(1),
+    startedAtUs,
+    epochSeconds: context.epochSeconds,
+    hasUnlimitedLookups: context.isRunBefore('0.5.0'),
+  };
+  return () => withOutsideNotices(client(run, turn, memory));
 }
 
 type Step = TaskStep<ProgramResult | ClientContinuation>;

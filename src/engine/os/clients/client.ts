@@ -17,6 +17,8 @@ export interface Run {
   readonly startedAtUs: number;
   /** The wall clock at simulated time 0. */
   readonly epochSeconds: number;
+  /** It replays a release in which curl's time limits did not cover name resolution. */
+  readonly hasUnlimitedLookups?: boolean;
 }
 
 /** One that goes on for ever begins anew with what it remembers, and says in between what it has printed. */

@@ -6,7 +6,7 @@ import { headerOf } from '../http-servers/types.ts';
 import type { ProgramResult } from '../../wires/program.ts';
 import type { WebRequest, WebResponse } from '../../wires/web.ts';
 import { addressOfName } from './lookup.ts';
-import type { IoResult, Script } from './script.ts';
+import { type IoResult, type Limited, type Script, withinLimit } from './script.ts';
 import {
   httpRequest,
   type Client,
@@ -201,13 +201,27 @@ function failed(url: Url, address: string, request: WebRequest, reply: Reply, si
   return { response: null, url, address, told: `${trying}${told}* ${error[1]}\n${CLOSING}`, error, atUs };
 }
 
-function* talk(run: Run, url: Url, flags: Flags): Script<Omit<Got, 'heads'>> {
-  const { place, startedAtUs } = run;
+/** Both `--max-time` and `--connect-timeout` cover name resolution. */
+function* addressOf(run: Run, url: Url, flags: Flags): Script<Limited<{ readonly address: string }>> {
   const given = resolved(flags, url);
-  const { address } = given === undefined ? yield* addressOfName(place, url.host) : { address: given };
+  if (given !== undefined) return { result: { address: given }, waitedInUs: 0, atUs: undefined };
+  const lookup = addressOfName(run.place, url.host);
+  if (run.hasUnlimitedLookups === true) return { result: yield* lookup, waitedInUs: 0, atUs: undefined };
+  const limits = ['m', 'connect-timeout'].map((name) => durationFlagInUs(flags, name) ?? CONNECT_IN_US);
+  return yield* withinLimit(lookup, Math.min(...limits));
+}
+
+function* talk(run: Run, url: Url, flags: Flags): Script<Omit<Got, 'heads'>> {
+  const { startedAtUs } = run;
+  const { result, waitedInUs, atUs = startedAtUs } = yield* addressOf(run, url, flags);
+  if (result === undefined) {
+    const text = `Resolving timed out after ${milliseconds(waitedInUs)} milliseconds`;
+    return { response: null, url, address: '', atUs, told: `* ${text}\n${CLOSING}`, error: [28, text] };
+  }
+  const { address } = result;
   if (address === '') {
     const text = `Could not resolve host: ${url.host}`;
-    return { response: null, url, address, atUs: startedAtUs, told: `* ${text}\n`, error: [6, text] };
+    return { response: null, url, address, atUs, told: `* ${text}\n`, error: [6, text] };
   }
   const trustedCa = url.scheme === 'https' ? trustedCaOf(run, flags) : undefined;
   if (trustedCa === null) {
@@ -216,8 +230,8 @@ function* talk(run: Run, url: Url, flags: Flags): Script<Omit<Got, 'heads'>> {
   }
   const request = requestOf(url, flags);
   const withinUs = durationFlagInUs(flags, 'm');
-  const connectInUs = durationFlagInUs(flags, 'connect-timeout') ?? CONNECT_IN_US;
-  const times = withinUs === undefined ? { connectInUs } : { connectInUs, withinUs };
+  const connectInUs = (durationFlagInUs(flags, 'connect-timeout') ?? CONNECT_IN_US) - waitedInUs;
+  const times = { connectInUs, ...(withinUs !== undefined && { withinUs: withinUs - waitedInUs }) };
   const reply = yield* httpRequest(url, address, request, times, trustedCa);
   const { response, heard } = reply;
   if (response === undefined) return failed(url, address, request, reply, startedAtUs);

@@ -50,6 +50,37 @@ export function replayScript<T>(script: Script<T>, rounds: readonly (readonly Io
   return step.done === true ? { isDone: true, result: step.value } : { isDone: false, wishes: step.value };
 }
 
+export interface Limited<T> {
+  /** Absent if the time ran out. */
+  readonly result?: T;
+  /** The time spent on requests that got no answer. Answers come too quickly to count. */
+  readonly waitedInUs: number;
+  /** When the last request ended, if there was one. */
+  readonly atUs: number | undefined;
+}
+
+/** Gives a script up once its unanswered requests have taken `limitInUs`. */
+export function* withinLimit<T>(script: Script<T>, limitInUs: number): Script<Limited<T>> {
+  let waitedInUs = 0;
+  let atUs: number | undefined;
+  let step = script.next();
+  while (step.done !== true) {
+    const leftInUs = limitInUs - waitedInUs;
+    const wishes = step.value.map((wish) =>
+      wish.do === 'talk' ? { ...wish, withinUs: Math.min(wish.withinUs ?? leftInUs, leftInUs) } : wish,
+    );
+    const heard: readonly IoResult[] = yield wishes;
+    const waits = wishes.map((wish, i) =>
+      wish.do === 'talk' && heard[i]?.heard === 'nothing' ? wish.withinUs : 0,
+    );
+    waitedInUs += Math.max(0, ...waits);
+    atUs = Math.max(...heard.map((one) => one.atUs));
+    if (waitedInUs >= limitInUs) return { waitedInUs, atUs };
+    step = script.next(heard);
+  }
+  return { result: step.value, waitedInUs, atUs };
+}
+
 /** Several scripts side by side: each round lasts until all of them have heard what they wait for. */
 export function* inParallel<T>(scripts: readonly Script<T>[]): Script<readonly T[]> {
   let steps = scripts.map((script) => script.next());
