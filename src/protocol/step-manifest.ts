@@ -62,6 +62,18 @@ export interface TaskState {
   readonly phase: 'editing' | 'applying' | 'applied' | 'solved';
   readonly dryRun?: DryRun | undefined;
   readonly checks: readonly TaskCheckState[];
+  /** When the answer's command runs. */
+  readonly appliedAtUs?: number | undefined;
+}
+
+/** Going back to a task rewinds the cluster to before its answer, which is then only typed. */
+export const isRewound = ({ appliedAtUs }: Pick<TaskState, 'appliedAtUs'>, us: number): boolean =>
+  appliedAtUs !== undefined && us < appliedAtUs;
+
+export function taskAt(task: TaskState, us: number): TaskState {
+  if (!isRewound(task, us)) return task;
+  const checks = task.checks.map(({ code }) => ({ code, isPassed: undefined }));
+  return { values: task.values, phase: 'editing', dryRun: task.dryRun, checks };
 }
 
 export const MANIFEST_ROWS_MAX = 10;

@@ -76,6 +76,26 @@ test('typed values survive a reload with their preview, and can then be applied'
   await expect(runningLesson(page)).toHaveAttribute('data-step', 'it-works');
 });
 
+test.each(['Apply', 'Skip'])(
+  'back at a task after %s, the answer is not applied yet, and can be',
+  async (name) => {
+    const page = await openAt('write-a-service');
+    const { picture, status, selector, port, apply } = partsOf(page);
+    await selector.fill('shop');
+    await port.fill('80');
+    await page.getByRole('button', { name, exact: true }).click();
+    await expect(runningLesson(page)).toHaveAttribute('data-step', 'it-works');
+    await expect(picture).toContainText('http://shop answerspassed');
+
+    await page.getByRole('button', { name: 'Back', exact: true }).click();
+    await expect(runningLesson(page)).toHaveAttribute('data-step', 'write-a-service');
+    await expect(picture).toContainText('http://shop answersnot checked');
+    await expect(status).not.toContainText('All checks passed');
+    await apply.click();
+    await expect(runningLesson(page)).toHaveAttribute('data-step', 'it-works');
+  },
+);
+
 test('Skip applies the right answer, and later steps show their commands', async () => {
   const page = await openAt('write-a-service');
   const { picture, selector, stored } = partsOf(page);

@@ -1,4 +1,5 @@
 /** Reads a form at one instant. */
+import { taskAt } from '../../protocol/step-manifest.ts';
 import type { Direction, FormChoice } from '../narration/direction.ts';
 import { Snapshot } from '../cluster-model/objects/snapshot.ts';
 import { formNamed } from './catalog.ts';
@@ -27,7 +28,7 @@ export function readingOf(
     subjects,
     following,
     manifest,
-    task,
+    task: task && taskAt(task, us),
     app,
     has: (flag) => flags.includes(flag),
     setting: (name) => settings[name]?.[0],

@@ -10,6 +10,7 @@ import {
   type DryRun,
   blanksOf,
   filledIn,
+  isRewound,
   type StepManifest,
   type TaskState,
 } from '../../../protocol/step-manifest.ts';
@@ -27,6 +28,9 @@ export interface Answer extends Omit<TaskState, 'checks'> {
   /** The engine could not check it. */
   readonly isUnchecked?: boolean;
 }
+
+export const answerAt = (answer: Answer, us: number): Answer =>
+  isRewound(answer, us) ? { values: answer.values, phase: 'editing', dryRun: answer.dryRun } : answer;
 
 interface Task {
   readonly id: string;
@@ -92,7 +96,8 @@ export class FillInTasks {
   }
 
   async apply(moment: LessonMoment): Promise<void> {
-    const [session, task, before] = [this.#session, this.#taskAt(moment), this.#answerTo(moment.step)];
+    const [session, task] = [this.#session, this.#taskAt(moment)];
+    const before = answerAt(this.#answerTo(moment.step), session.playhead.us);
     const { values } = before;
     if (task === undefined || before.phase !== 'editing' || values.some((one) => one.trim() === '')) return;
     const [turn, atUs, command] = [this.cancel(), this.#startOf(moment), commandWith(task, values)];
@@ -112,7 +117,7 @@ export class FillInTasks {
         dryRun: result,
         isUnchecked: results === undefined,
       });
-    this.#set(task, { values, phase: 'applied', dryRun: result, results });
+    this.#set(task, { values, phase: 'applied', dryRun: result, results, appliedAtUs: atUs });
     this.#attemptCount += 1;
     const remark = translatorFor(session.state.locale)('manifest-step.attempt', { n: this.#attemptCount });
     const line = results.every(({ passed }) => passed) ? task.solution.line : `${command.line} # ${remark}`;
@@ -130,8 +135,10 @@ export class FillInTasks {
     if (earlierUs !== undefined) playhead.seek(Math.max(moment.standUs, earlierUs - 2));
     const [turn, values] = [this.cancel(), blanksOf(task.manifest).map(({ written }) => written)];
     this.#set(task, { values, phase: 'applying', dryRun: { values } });
-    void runChecks(this.#session, Math.floor(playhead.us), task.solution, task.checks).then((results) => {
-      if (turn === this.#turn) this.#set(task, { values, phase: 'applied', dryRun: { values }, results });
+    const atUs = Math.floor(playhead.us);
+    void runChecks(this.#session, atUs, task.solution, task.checks).then((results) => {
+      if (turn === this.#turn)
+        this.#set(task, { values, phase: 'applied', dryRun: { values }, results, appliedAtUs: atUs + 1 });
     });
   }
 
@@ -180,13 +187,13 @@ export class FillInTasks {
     const [before, own] = [this.#lesson.steps[index - 1], this.#lesson.steps[index]];
     const step = hasBlanks(own) ? own : hasBlanks(before) ? before : undefined;
     if (step === undefined || own?.manifest?.pieces.length === 1) return undefined;
-    const { results, values, phase, dryRun: result } = this.#answerTo(step);
+    const { results, values, phase, dryRun: result, appliedAtUs } = this.#answerTo(step);
     const checks = openTaskOf(this.#lesson, step).checks.map(({ code }, i) => ({
       code,
       // A rejected file was not stored, so no check can tell which answer is wrong.
       isPassed: result?.error === undefined ? results?.[i]?.passed : undefined,
     }));
-    if (step === own) return { values, phase, dryRun: result, checks };
+    if (step === own) return { values, phase, dryRun: result, checks, appliedAtUs };
     return results?.every(({ passed }) => passed) ? { values, phase: 'solved', checks } : undefined;
   }
 

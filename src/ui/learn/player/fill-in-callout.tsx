@@ -13,6 +13,7 @@ import { Callout } from './callout.tsx';
 import { Hints } from './hints.tsx';
 import type { LessonPlayer } from './play-lesson.ts';
 import { answerStatus } from '../fill-in/answer-status.ts';
+import { answerAt } from '../fill-in/fill-in-tasks.ts';
 
 import css from './fill-in.module.css';
 
@@ -32,7 +33,8 @@ export function FillInCallout({ played, moment }: FillInProps) {
   const us = useAtPlayhead((_, now) => now);
   const solution = useAtPlayhead(() => reading.progress(session.wholeTrace).next)[0];
   const status = useMemo(() => {
-    const [answer, manifest] = [typed ?? openTaskOf(lesson, step), directionOf(moment).form?.manifest];
+    const answer = answerAt(typed ?? openTaskOf(lesson, step), us);
+    const manifest = directionOf(moment).form?.manifest;
     if (manifest === undefined) return [];
     const record = readRecord(session.trace, us, manifest, { ...answer, checks: [] });
     return answerStatus(answer, record, (id) => t.say({ code: lessonTextCode(lesson, id) }), t);

@@ -13,7 +13,8 @@ import { LITERAL_INPUT } from '../../kit/literal-input.ts';
 import { openTaskOf } from '../../lesson-state/lesson-narration.ts';
 import { directionOf } from '../../lesson-state/step-subjects.ts';
 import { asLessonStep } from '../../narration/story-step.ts';
-import { useSession, useStoryStep } from '../../session/hooks.ts';
+import { useAtPlayhead, useSession, useStoryStep } from '../../session/hooks.ts';
+import { answerAt } from '../fill-in/fill-in-tasks.ts';
 import type { LessonPlayer } from './play-lesson.ts';
 
 import css from './fill-in.module.css';
@@ -35,7 +36,9 @@ function Blanks({ played, moment, manifest }: ControlsProps & { readonly manifes
   const { playhead } = useSession();
   const { fillIns } = played;
   const typed = useStore(fillIns.store, (answers) => answers[moment.step.text]);
-  const { values, phase } = typed ?? openTaskOf(played.lesson, moment.step);
+  const answer = typed ?? openTaskOf(played.lesson, moment.step);
+  const { values } = answer;
+  const phase = useAtPlayhead((_, us) => answerAt(answer, us).phase);
   useEffect(() => fillIns.previewRestored(moment), [fillIns, moment]);
   const apply = () => {
     played.store.setState({ skipRequestedAt: null });
