@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { splitLabFile } from '../../src/labs/format/lab-file.ts';
 import { OWN_LAB } from '../../src/ui/labs/assignments/testing/samples.ts';
+import type { Locator } from './driver/locator.ts';
 import { openPage, TestBrowser } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { editorText } from './support/editor.ts';
@@ -14,6 +15,12 @@ const MINUTE_IN_MS = 60_000;
 
 const button = (page: TestPage, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const verdictOf = (page: TestPage) => page.locator('[data-verdict]');
+
+async function followLessonLink(page: TestPage, link: Locator): Promise<void> {
+  const [title, href] = [await link.text(), await link.getAttribute('href')];
+  await page.goto(new URL(href ?? '', page.window.location.href).href);
+  await expect(page.getByRole('dialog', { name: title.replace('Lesson: ', '') })).toContainText('Start');
+}
 
 test('a lab is solved in the terminal and survives a reload', async () => {
   const page = await openPage(`/?lab=${LAB}&seed=1`);
@@ -63,6 +70,7 @@ test('a lab is found, solved with a hint, debriefed and recorded', async () => {
   await expect(button(page, 'Replaying…')).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(debrief).toContainText('Fixed it');
+  await followLessonLink(page, debrief.getByRole('link', { name: /^Lesson: / }));
   await page.goto('/?mode=labs');
   await expect(row.getByRole('img', { name: 'Passed, 95 points' })).toBeVisible();
 });
@@ -136,6 +144,7 @@ test('a mock exam opens from its link, and its result is saved', async () => {
   await expect(page.getByRole('region', { name: 'Result by domain' })).toContainText('Not passed');
   await expect(page.getByRole('heading', { name: 'Labs to do next' })).toBeVisible();
   await expect(page.getByRole('cell', { name: 'Configuration', exact: true })).toHaveCount(4);
+  await followLessonLink(page, page.locator('section:last-child > h3 + ul a').first());
   await page.goto('/?mode=labs');
   await expect(button(page, /^CKAD mock exam/)).toContainText('Your best: 6%');
   await button(page, /^CKAD mock exam/).click();

@@ -172,7 +172,7 @@ function Explanation({
       )}
       <div className={css.more}>
         {lesson !== undefined && (
-          <a href={`?lesson=${lesson.id}`}>
+          <a href={`#lessons/${lesson.id}`}>
             <BookOpen size={14} strokeWidth={1.75} aria-hidden />
             {t('debrief.lesson', { title: lesson.title[t.locale] })}
           </a>

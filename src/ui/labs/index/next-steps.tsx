@@ -37,7 +37,7 @@ export function NextSteps({ exam }: { readonly exam: Exam }) {
               .slice(0, LINKS_MAX)
               .map(([id, title]) => (
                 <li key={id}>
-                  <a href={`?${kind}=${id}`}>{title[t.locale]}</a>
+                  <a href={kind === 'lab' ? `?lab=${id}` : `#lessons/${id}`}>{title[t.locale]}</a>
                 </li>
               ))}
           </ul>
