@@ -41,6 +41,10 @@ test('a teacher creates an assignment, a student hands it in, and the teacher gr
   await expect(terminalOf(page)).toContainText('configmap/answer created');
   await button(page, 'Submit task').click();
   await button(page, 'Show results').click();
+  // The hand-in can be reached again without the teacher's link.
+  await button(page, 'All labs').click();
+  await expect(page.getByText('Finished: Week 1')).toBeVisible();
+  await button(page, 'Show results').click();
   const handIn = await download(page, 'Save as file');
 
   await page.goto('/?mode=labs&page=grading');

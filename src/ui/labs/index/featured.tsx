@@ -83,30 +83,34 @@ export function Featured({ runs, ...props }: ChoiceProps & { readonly runs: read
   );
 }
 
-/** A running clock matters more than a later practice run. */
-function latestUnfinishedRun(runs: readonly SavedRun[]) {
+/** A running clock matters more than a later practice run. A finished assignment may still have to be handed in. */
+function runToReturnTo(runs: readonly SavedRun[]) {
   const open = runs.filter(isUnfinished);
   return (
     open.find(({ deadlineInMs }) => (deadlineInMs ?? 0) > Date.now()) ??
-    open.find(({ tasks }) => tasks.some(({ attempt }) => attempt.actions.length > 0))
-  )?.run;
+    open.find(({ tasks }) => tasks.some(({ attempt }) => attempt.actions.length > 0)) ??
+    runs.find((saved) => saved.run.handIn !== undefined && !isUnfinished(saved))
+  );
 }
 
 function Unfinished({ runs }: { readonly runs: readonly SavedRun[] }) {
   const t = useText();
   const session = useSession();
-  const run = latestUnfinishedRun(runs);
-  if (run === undefined) return null;
+  const saved = runToReturnTo(runs);
+  if (saved === undefined) return null;
+  const [{ run }, isOpen] = [saved, isUnfinished(saved)];
   const [first] = run.labs;
   const card = labCards.find(({ id }) => id === first?.id && first.source === undefined);
   return (
     <p className={css.unfinished}>
       <History size={16} strokeWidth={1.75} aria-hidden />
       <span>
-        {t('labs.unfinished', { title: runTitleOf(t, run) || (card?.title[t.locale] ?? first?.id ?? '') })}
+        {t(isOpen ? 'labs.unfinished' : 'labs.finished', {
+          title: runTitleOf(t, run) || (card?.title[t.locale] ?? first?.id ?? ''),
+        })}
       </span>
       <Button size="small" onClick={() => void startRun(session, run)}>
-        {t('labs.continue')}
+        {t(isOpen ? 'labs.continue' : 'labs.showResults')}
       </Button>
     </p>
   );
