@@ -74,6 +74,8 @@ test('the lesson to continue is the one that was left, or else the first unfinis
   expect(nextLesson({})?.id).toBe('it-comes-back');
   expect(nextLesson({ canary: { ...begun, isLeft: true } })?.id).toBe('canary');
   expect(nextLesson({ canary: begun, 'it-comes-back': { ...done, isLeft: true } })?.number).toBe('3');
+  expect(nextLesson({ 'readiness-takes-a-pod-out': { ...done, isLeft: true } })?.number).toBe('8');
+  expect(nextLesson({ canary: { ...done, isLeft: true } })?.number).toBe('2');
   expect(nextLesson(Object.fromEntries(COURSE.map(({ id }) => [id, done])))?.number).toBe('13');
   expect(nextLesson(Object.fromEntries(lessonCards.map(({ id }) => [id, done])))).toBeUndefined();
 });
