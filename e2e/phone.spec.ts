@@ -198,3 +198,18 @@ test('a tap on an arrow opens its evidence below the whole picture', async ({ pa
   await panel.getByRole('button', { name: /^WAL/ }).tap();
   await expect(panel.getByRole('figure', { name: /^Replication/ })).toBeInViewport();
 });
+
+test('a dialog that is closed by a tap leaves no tooltip, and the keyboard still gets one', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1180, height: 820 });
+  await page.goto('/?mode=learn');
+  const details = page.getByRole('button', { name: 'Details: Service types' });
+  await details.tap();
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).tap();
+  await expect(details).toBeFocused();
+  await expect(details).toHaveAttribute('data-state', 'closed');
+  await page.keyboard.press('Shift+Tab');
+  await page.keyboard.press('Tab');
+  await expect(page.getByRole('tooltip')).toHaveText('Details: Service types');
+});

@@ -1,5 +1,5 @@
 import { Tooltip as Radix } from 'radix-ui';
-import type { ReactElement, ReactNode } from 'react';
+import type { FocusEvent, ReactElement, ReactNode } from 'react';
 import { useKeyName } from './key-names.ts';
 import css from './layer.module.css';
 
@@ -20,11 +20,16 @@ interface TooltipProps {
   readonly children: ReactElement;
 }
 
+/** A dialog hands the focus back to its button. After a tap, no pointer would leave it to close the tooltip. */
+function openOnlyForKeyboard(event: FocusEvent): void {
+  if (!event.currentTarget.matches(':focus-visible')) event.preventDefault();
+}
+
 export function Tooltip({ text, isCode = false, keyName, children }: TooltipProps) {
   const inForce = useKeyName();
   return (
     <Radix.Root>
-      <Radix.Trigger asChild data-tooltip={text}>
+      <Radix.Trigger asChild data-tooltip={text} onFocus={openOnlyForKeyboard}>
         {children}
       </Radix.Trigger>
       <Radix.Portal>
