@@ -42,7 +42,6 @@ export function ProgressStrip() {
             {isFlagged && <Flag size={12} className={css.flagged} aria-hidden />}
             {status === 'started' && !isFlagged && <Pencil size={10} aria-hidden />}
             {task.attempt.isSubmitted && <StatusShape status={STATUS_GLYPHS[status]} size={12} />}
-            {isNamed && status === 'passed' && <span>{t('lab.status.passed')}</span>}
           </button>
         );
       })}
