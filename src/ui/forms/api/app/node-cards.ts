@@ -10,6 +10,7 @@ import {
   icon,
   INK,
   inkOf,
+  paragraph,
   SMALL,
   surface,
   tint,
@@ -122,7 +123,7 @@ const dataWarning = (width: number, t: Translate): Box =>
       icon('volume', 14, inkOf(TONES.warning)),
       clipped(t('app-step.noVolume'), 14, width - 26, inkOf(TONES.warning), true),
     ),
-    clipped(t('app-step.losesData'), 14, width - 8, INK),
+    paragraph(t('app-step.losesData'), 14, width - 8, INK),
   );
 
 /** Below the Pods that mount it. A volume that is elsewhere has only its path here. */
