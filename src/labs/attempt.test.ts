@@ -34,6 +34,8 @@ test('the score is the weighted share of what was not passing at the start, minu
 test('a check is worth its share, unless it is a guard or passed from the start', () => {
   const free = { id: 'free', passed: true, passedAtStart: true, observed: { code: 'exists' } };
   expect(Object.fromEntries(pointsByCheck(lab, [free]))).toEqual({ small: 25, large: 75 });
+  const thirds = { ...lab, checks: lab.checks.map((check) => ({ ...check, weight: 1 })) };
+  expect([...pointsByCheck(thirds, []).values()]).toEqual([33.3, 33.3, 33.3]);
 });
 
 test('a broken guard or a missing result does not pass', () => {

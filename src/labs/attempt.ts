@@ -67,11 +67,11 @@ const scoredChecksOf = ({ checks }: Lab, results: readonly CheckResult[]): reado
 const earnsPoints = (row: ScoredCheck): boolean => !row.isGuard && !(row.passed && row.passedAtStart);
 const weightOf = (rows: readonly ScoredCheck[]): number => rows.reduce((sum, { weight }) => sum + weight, 0);
 
-/** What each check is worth, by ID and rounded down. Those that earn nothing are left out. */
+/** What each check is worth, by ID and to one decimal. Those that earn nothing are left out. */
 export function pointsByCheck(lab: Lab, results: readonly CheckResult[]): ReadonlyMap<string, number> {
   const counted = scoredChecksOf(lab, results).filter(earnsPoints);
   return new Map(
-    counted.map(({ id, weight }) => [id, Math.floor((FULL_SCORE * weight) / weightOf(counted))]),
+    counted.map(({ id, weight }) => [id, Math.round((10 * FULL_SCORE * weight) / weightOf(counted)) / 10]),
   );
 }
 

@@ -97,7 +97,7 @@ test('a teacher assigns a mock exam and collects it, and the student learns why 
   const handIn = await download(page, 'Save as file');
   await first.getByRole('button').click();
   await expect(page.locator('[data-check="namespace"]')).toContainText(
-    /worth 66 points.*from a new Pod.*The connection is blocked.*connected/,
+    /worth 66\.7 points.*from a new Pod.*The connection is blocked.*connected/,
   );
   await expect(page.getByRole('region', { name: 'Debrief' })).toContainText('Still failing: Only');
 
