@@ -75,6 +75,17 @@ test('a lab is found, solved with a hint, debriefed and recorded', async () => {
   await expect(row.getByRole('img', { name: 'Passed, 95 points' })).toBeVisible();
 });
 
+test('the list keeps its filter while a lab is open', async () => {
+  const page = await openPage('/?mode=labs', { width: 1280, height: 720 });
+  const search = page.getByRole('searchbox', { name: 'Search labs' });
+  await search.fill('refuses connections');
+  await page.locator(`[data-lab="${LAB}"]`).click();
+  await button(page, /^Start practice/).click();
+  await waitForLab(page);
+  await page.travel(-1);
+  await expect(search).toHaveValue('refuses connections');
+});
+
 test('a lab file opens from a drop, and the Playground keeps its work', async () => {
   const labWith = (field: string) =>
     new File(

@@ -2,6 +2,8 @@
 import './texts.ts';
 import { ClipboardCheck, ClipboardList, PencilLine, Search } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
 import { labCards } from '../../../labs/catalog.ts';
 import { EXAMS } from '../../../labs/competencies.ts';
 import { LAB_KINDS } from '../../../labs/format/lab.ts';
@@ -69,12 +71,16 @@ export function LabIndex({ openIfRun }: Props) {
   return runs !== undefined && isLoaded ? <LoadedIndex openIfRun={openIfRun} runs={runs} /> : null;
 }
 
+/** Outlives the list, so that a student who returns from a lab finds the same selection. */
+const filterStore = createStore<LabFilter>(() => NO_FILTER);
+const setFilter = (filter: LabFilter): void => filterStore.setState(filter);
+
 function LoadedIndex({ runs, openIfRun }: Props & { readonly runs: readonly SavedRun[] }) {
   const t = useText();
   const progress = labProgress.use();
   const isNarrow = useIsNarrow();
   const [view, setView] = useState<(typeof VIEWS)[number]>('labs');
-  const [filter, setFilter] = useState(NO_FILTER);
+  const filter = useStore(filterStore);
   const [selection, select] = useSelection(progress);
   const found = filterLabs(listedLabs, filter, progress, t);
   const exam = filter.exam === 'all' ? 'cka' : filter.exam;
