@@ -1,4 +1,5 @@
 /** JSON as Go's encoding/json reads it: the value, or the decoder's own sentence about the first character that does not fit. Models encoding/json scanner.go. */
+import { utf8Bytes } from '../../base/encoding/utf8.ts';
 import { lookupTable } from '../../base/lookup.ts';
 
 export type JsonRead = { readonly value: unknown } | { readonly problem: string };
@@ -21,6 +22,8 @@ function quoted(char: string): string {
     '\\': '\\\\',
   });
   if (short[char] !== undefined) return `'${short[char]}'`;
+  // Go reads bytes, and prints the first one as if it were a character.
+  if (code > 127) return `'${String.fromCharCode(utf8Bytes(char)[0] ?? code)}'`;
   return code < 32 || code === 127 ? String.raw`'\x${code.toString(16).padStart(2, '0')}'` : `'${char}'`;
 }
 

@@ -37,6 +37,18 @@ describe('commands that change objects', () => {
       `patch pod web --type=json -p '{"op":"test"}'`,
       'Error from server (BadRequest): error decoding patch: json: cannot unmarshal object into Go value of type []handlers.jsonPatchOp',
     ],
+    [
+      "patch pod web -p '{“spec”:{}}'",
+      "Error from server (BadRequest): invalid character 'â' looking for beginning of object key string",
+    ],
+    [
+      "patch pod web --type=json -p '{spec:{}}'",
+      "Error from server (BadRequest): error decoding patch: invalid character 's' looking for beginning of object key string",
+    ],
+    [
+      'patch pod web --type=merge -p foo',
+      'Error from server (BadRequest): error decoding patch: json: cannot unmarshal string into Go value of type map[string]interface {}',
+    ],
     ["patch pod web --type=foo -p '{}'", 'error: --type must be one of [json merge strategic], not "foo"'],
     [
       `patch deploy shop --subresource=scale --type=merge -p '{"spec":{"replicas":3}}'`,

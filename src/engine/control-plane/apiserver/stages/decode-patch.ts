@@ -1,6 +1,7 @@
 import { schemaOfKind } from '../../../../kube/kinds/schema.ts';
 import type { Resource } from '../../../../kube/kinds/kinds.ts';
 import { goStructJson, goText } from '../../../../kube/json/go-json.ts';
+import { readJson } from '../../../../kube/json/json-text.ts';
 import {
   jsonPatch,
   type JsonPatchOperation,
@@ -33,20 +34,33 @@ const MERGE_PATCH = 'application/merge-patch+json';
 const STRATEGIC_PATCH = 'application/strategic-merge-patch+json';
 const APPLY_PATCH = 'application/apply-patch+yaml';
 
+/** The decoder of strategic merge patches adds no prefix. */
+const undecodable = (type: string, problem: string): Status =>
+  badRequest(type === STRATEGIC_PATCH ? problem : `error decoding patch: ${problem}`);
+
 function withJsonPatch(document: KubeObject, body: unknown): KubeObject | Status {
   const shape = isObject(body)
     ? 'json: cannot unmarshal object into Go value of type []handlers.jsonPatchOp'
     : jsonPatchShapeError(body);
   return shape === undefined
     ? (jsonPatch(document, body as readonly JsonPatchOperation[] | null) as KubeObject)
-    : badRequest(`error decoding patch: ${shape}`);
+    : undecodable(JSON_PATCH, shape);
 }
 
 function withMerge(type: string, document: KubeObject, body: unknown): KubeObject | Status {
-  if (!isObject(body)) return badRequest(`error decoding patch: ${noObject(body)}`);
+  if (!isObject(body)) return undecodable(type, noObject(body));
   return type === MERGE_PATCH
     ? mergePatch(document, body)
     : strategicMergePatch(document, body, schemaOfKind(document.apiVersion, document.kind));
+}
+
+function syntaxProblem({ request }: Call): string | undefined {
+  const { body } = request;
+  if (body === undefined) return bodyProblem(request);
+  // kubectl hands over text that only begins like JSON.
+  if (typeof body !== 'string' || !body.trimStart().startsWith('{')) return undefined;
+  const read = readJson(body);
+  return 'problem' in read ? read.problem : undefined;
 }
 
 /** Applies a patch of any type to JSON; a refusal in the server's words when it cannot be applied. */
@@ -56,7 +70,8 @@ export function applyPatchOfType(call: Call, document: KubeObject): KubeObject |
   // Of custom kinds nobody knows how their lists merge.
   if (type === STRATEGIC_PATCH && call.info.resource?.custom !== undefined)
     return unsupportedMediaType([JSON_PATCH, MERGE_PATCH, APPLY_PATCH]);
-  if (body === undefined) return badRequest(`error decoding patch: ${bodyProblem(call.request)}`);
+  const problem = syntaxProblem(call);
+  if (problem !== undefined) return undecodable(type, problem);
   try {
     if (type === STRATEGIC_PATCH || type === MERGE_PATCH) return withMerge(type, document, body);
     if (type === JSON_PATCH) return withJsonPatch(document, body);
@@ -69,7 +84,6 @@ export function applyPatchOfType(call: Call, document: KubeObject): KubeObject |
 }
 
 function noObject(body: unknown): string {
-  if (typeof body === 'string') return 'unexpected end of JSON input';
   return `json: cannot unmarshal ${Array.isArray(body) ? 'array' : typeof body === 'boolean' ? 'bool' : typeof body} into Go value of type map[string]interface {}`;
 }
 
