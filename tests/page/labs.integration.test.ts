@@ -17,7 +17,8 @@ const button = (page: TestPage, name: string | RegExp) => page.getByRole('button
 const verdictOf = (page: TestPage) => page.locator('[data-verdict]');
 
 async function followLessonLink(page: TestPage, link: Locator): Promise<void> {
-  const [title, href] = [await link.text(), await link.getAttribute('href')];
+  const title = await link.text();
+  const href = await link.getAttribute('href');
   await page.goto(new URL(href ?? '', page.window.location.href).href);
   await expect(page.getByRole('dialog', { name: title.replace('Lesson: ', '') })).toContainText('Start');
 }

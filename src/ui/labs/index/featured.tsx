@@ -98,7 +98,8 @@ function Unfinished({ runs }: { readonly runs: readonly SavedRun[] }) {
   const session = useSession();
   const saved = runToReturnTo(runs);
   if (saved === undefined) return null;
-  const [{ run }, isOpen] = [saved, isUnfinished(saved)];
+  const { run } = saved;
+  const isOpen = isUnfinished(saved);
   const [first] = run.labs;
   const card = labCards.find(({ id }) => id === first?.id && first.source === undefined);
   return (

@@ -96,7 +96,8 @@ export class FillInTasks {
   }
 
   async apply(moment: LessonMoment): Promise<void> {
-    const [session, task] = [this.#session, this.#taskAt(moment)];
+    const session = this.#session;
+    const task = this.#taskAt(moment);
     const before = answerAt(this.#answerTo(moment.step), session.playhead.us);
     const { values } = before;
     if (task === undefined || before.phase !== 'editing' || values.some((one) => one.trim() === '')) return;

@@ -87,7 +87,8 @@ function asTable(body: unknown, target: Target, nowUs: number): Table {
 function compare(a: unknown, b: unknown): number {
   if (a === undefined || b === undefined) return a === b ? 0 : a === undefined ? -1 : 1;
   if (typeof a === 'string' && typeof b === 'string') {
-    const [first, second] = [tryParseQuantity(a), tryParseQuantity(b)];
+    const first = tryParseQuantity(a);
+    const second = tryParseQuantity(b);
     if (typeof first !== 'string' && typeof second !== 'string') return compareQuantities(first, second);
   }
   const [x, y] = typeof a === 'number' && typeof b === 'number' ? [a, b] : [jsonPathText(a), jsonPathText(b)];
