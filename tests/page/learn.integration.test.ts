@@ -54,7 +54,7 @@ test('results replace the course only while a search or a filter is in use', asy
   await page.getByRole('searchbox').fill('OOMKilled but node has free memory');
   await expect(page.getByRole('note', { name: 'From the glossary' })).toContainText('OOMKilled');
   await page.getByRole('searchbox').fill('xyzzy');
-  await expect(page.getByRole('main')).toContainText('No lesson answers “xyzzy”');
+  await expect(page.getByRole('main')).toContainText('No lesson matches “xyzzy”');
   await button(page, 'Back to all lessons').click();
   await expect(course).toBeVisible();
 

@@ -49,6 +49,18 @@ test('a question without a lesson gets a glossary term, and no lesson is offered
   expect(entries.map(({ card }) => card.id)).not.toContain('let-in-not-drawn-in');
 });
 
+test.each(['什么是 Pod', 'what is a Pod'])('"%s" gets the definition above the lessons', (question) => {
+  const { term, entries } = findLessons(question, knowledgeIndex());
+  expect(term?.id).toBe('pod');
+  expect(entries.length).toBeGreaterThan(0);
+});
+
+test('a symptom that matches no title gets the lessons with the nearest text', () => {
+  const { isOnlyRelated, entries } = findLessons('怎么让别人访问我的网站', knowledgeIndex());
+  expect(isOnlyRelated).toBe(true);
+  expect(entries.map(({ card }) => card.id)).toContain('an-ingress-and-nobody');
+});
+
 test('lessons are numbered consecutively, and found by their numbers', () => {
   expect(lessonCards.map(({ number }) => Number(number))).toEqual(lessonCards.map((_, i) => i + 2));
   expect(['30', 'lesson 45', '第3课'].map(first)).toEqual(
