@@ -47,6 +47,19 @@ test('a lesson is found by its question, answered on the map, left and resumed, 
   await expect(caption).toContainText('bad-image cannot start');
 });
 
+test('an answer counts in the lesson’s result without a click on Continue', async () => {
+  const page = await openPage(PLAYGROUND);
+  await openLessonFromPalette(page, builtInLesson('first-pod'));
+  page.session.playhead.setSpeed(100);
+  const answers = page.getByRole('group', { name: /^Which component will start the container/ });
+  await answers.getByRole('button', { name: 'etcd' }).click();
+  await expect(page.getByRole('group', { name: 'What happened' })).toBeVisible();
+  await page.getByRole('button', { name: 'Exit lesson' }).click();
+  await page.getByRole('searchbox').fill('What happens after I press Enter on kubectl run?');
+  await page.getByRole('button', { name: /^Details: Your first Pod: from kubectl run/ }).click();
+  await expect(page.getByText('You answered 0 of 1 correctly.')).toBeVisible();
+});
+
 test('a read-only command leaves a task open with its hints, and the right command solves it', async () => {
   const page = await openPage(PLAYGROUND, WITHOUT_MOTION);
   await openLessonFromPalette(page, builtInLesson('let-in-not-drawn-in'));

@@ -10,7 +10,7 @@ import { continuePlayback } from './continue-playback.ts';
 import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
 import { NO_ANSWER } from '../../lesson-state/progress.ts';
 import { Callout } from './callout.tsx';
-import { markRead, uncoverQuestion } from './pending-verdict.ts';
+import { markRead, recordResult, uncoverQuestion } from './pending-verdict.ts';
 import type { LessonPlayer } from './play-lesson.ts';
 import { WhatIfButton } from './what-if-button.tsx';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
@@ -36,6 +36,10 @@ export function AnswerFeedback({
   const params = { ...moment.names, answer, said };
   // It can only be read when nothing else goes on.
   useEffect(() => session.playhead.pause(), [session]);
+  useEffect(
+    () => recordResult(played.lesson.id, question.step.text, answer),
+    [played.lesson.id, question.step.text, answer],
+  );
   return (
     <Callout label={t('lessons.answer')}>
       {(said === NO_ANSWER || moment.step.ask !== null) && moment.step !== question.step && (
@@ -63,10 +67,11 @@ export function AnswerFeedback({
         {misconception !== undefined && <WhatIfButton misconception={misconception} />}
         <Button
           icon={ArrowRight}
+          className={css.onward}
           size="large"
           onClick={() => {
             if (uncoverQuestion(session)) return;
-            markRead(played.lesson.id, { question, verdict });
+            markRead(played.lesson.id, question);
             continuePlayback(session);
           }}
         >

@@ -3,7 +3,12 @@ import type { LessonTrace } from '../../../lessons/format/lesson-trace.ts';
 import { type Verdict, verdictOf } from '../../../lessons/format/measure.ts';
 import { lessonPosition } from '../../lesson-state/current-lesson.ts';
 import { loadedLessonOf } from '../../lesson-state/lesson-lifecycle.ts';
-import { type SavedLessonProgress, savedProgressOf, saveProgress } from '../../lesson-state/progress.ts';
+import {
+  NO_ANSWER,
+  type SavedLessonProgress,
+  savedProgressOf,
+  saveProgress,
+} from '../../lesson-state/progress.ts';
 import type { Session } from '../../session/session.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
@@ -29,11 +34,16 @@ export function pendingVerdict(
   return null;
 }
 
-export function markRead(lesson: string, { question, verdict }: PendingVerdict): void {
-  const { said, read, right } = savedProgressOf(lesson);
-  const { text } = question.step;
-  const isRight = right[text] === true || said[text] === verdict.answer;
-  saveProgress(lesson, { read: [...read, text], right: { ...right, [text]: isRight } });
+/** An answer that the presenter revealed is neither right nor wrong. */
+export function recordResult(lesson: string, question: string, answer: string): void {
+  const { said, right } = savedProgressOf(lesson);
+  if (said[question] === NO_ANSWER) return;
+  const isRight = right[question] === true || said[question] === answer;
+  saveProgress(lesson, { right: { ...right, [question]: isRight } });
+}
+
+export function markRead(lesson: string, question: LessonMoment): void {
+  saveProgress(lesson, { read: [...savedProgressOf(lesson).read, question.step.text] });
 }
 
 /** Closes a verdict that covers the current step's own question or task. Returns whether there was one. */
@@ -46,6 +56,6 @@ export function uncoverQuestion(session: Session): boolean {
   const { ask, kind, text } = moment.step;
   const isOpen = ask === null ? kind === 'try' || kind === 'break' : progress.said[text] === undefined;
   const due = isOpen ? pendingVerdict(session.wholeTrace, moments, moment, progress) : null;
-  if (due !== null) markRead(lesson.id, due);
+  if (due !== null) markRead(lesson.id, due.question);
   return due !== null;
 }

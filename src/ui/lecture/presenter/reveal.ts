@@ -2,7 +2,7 @@
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { verdictOf } from '../../../lessons/format/measure.ts';
 import type { Session } from '../../session/session.ts';
-import { pendingVerdict } from '../../learn/player/pending-verdict.ts';
+import { markRead, pendingVerdict } from '../../learn/player/pending-verdict.ts';
 import { lessonPosition } from '../../lesson-state/current-lesson.ts';
 import { NO_ANSWER, savedProgressOf, saveProgress } from '../../lesson-state/progress.ts';
 
@@ -21,12 +21,12 @@ function positionIn(session: Session, lesson: Lesson) {
 export function revealAnswer(session: Session, lesson: Lesson): boolean {
   const { moment, shownAnswer } = positionIn(session, lesson);
   if (moment === undefined) return false;
-  const { said, read } = savedProgressOf(lesson.id);
+  const { said } = savedProgressOf(lesson.id);
   const { ask, text } = moment.step;
   const isOpen = ask !== null && said[text] === undefined;
   const shown = shownAnswer();
   if (shown !== null) {
-    saveProgress(lesson.id, { read: [...read, shown.question.step.text] });
+    markRead(lesson.id, shown.question);
     // The answer may have covered this step's own question.
     return isOpen || shownAnswer() !== null;
   }
