@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
+import { fieldAtPath } from '../../src/lessons/format/pattern.ts';
 import { frameProblems } from '../../src/ui/diagram/testing/frame-problems.ts';
 import { runDialValue } from '../../src/ui/learn/dial/run-dial-value.ts';
 import { localEngine } from '../../src/ui/learn/player/testing/run-lesson.ts';
@@ -41,6 +42,21 @@ test.each(DIALS)('%s draws another picture at each end, as in its pin', async (n
   expect(ends.flatMap(({ frame }) => frameProblems(frame, PINNED.area))).toEqual([]);
   expect(first.frame).not.toEqual(last.frame);
   CLAIMS[name]?.(first.run, last.run);
+});
+
+test('each larger maxSkew lets more Pods run, as its dial says', async () => {
+  const found = DIALS.find(([name]) => name === 'dials/affinity-and-topology-spread');
+  assert(found);
+  const [, dial, world] = found;
+  const running: number[] = [];
+  for (const value of dial.values) {
+    const { trace, us } = await runDialValue(localEngine(), dial, world, value);
+    const phases = trace
+      .objectsAt(us, 'pods/default/')
+      .map(({ object }) => fieldAtPath(object, 'status.phase'));
+    running.push(phases.filter((phase) => phase === 'Running').length);
+  }
+  expect(running).toEqual([3, 4, 5, 6]);
 });
 
 test('each further claim is about a dial that exists', () => {

@@ -150,7 +150,7 @@ dial:
           kind: Deployment
           metadata: { name: web }
           spec:
-            replicas: 4
+            replicas: 3
             selector: { matchLabels: { app: web } }
             template:
               metadata: { labels: { app: web } }
