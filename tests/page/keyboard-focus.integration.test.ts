@@ -61,6 +61,12 @@ test('a sheet opens with the focus on the box that scrolls', async () => {
   await expect(sheet.locator(':focus')).toContainText('Play or pause');
 });
 
+test('a click beside the terminal’s rows leaves the cursor in it, so that typing runs no shortcuts', async () => {
+  const page = await openPage();
+  await page.getByText('This is your own cluster.').click();
+  await expect(page.getByRole('textbox', { name: 'Type a kubectl command.' })).toBeFocused();
+});
+
 test('kubectl edit puts the cursor in the Editor', async () => {
   const page = await openPaused();
   await runInTerminal(page, 'kubectl edit service kubernetes');

@@ -1,5 +1,5 @@
 import '@xterm/xterm/css/xterm.css';
-import { lazy, Suspense, useEffect, useMemo, useRef, useState } from 'react';
+import { lazy, type MouseEvent, Suspense, useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { abbreviateHome, HOME } from '../../../protocol/terminal.ts';
 import { useText } from '../../kit/i18n.ts';
@@ -118,9 +118,12 @@ export function TerminalView({ id }: TerminalViewProps) {
     input.submit(command);
     screen?.xterm.focus();
   };
+  const focusUnlessUsed = (event: MouseEvent) => {
+    if (editor === undefined && isIdleClick(event)) screen?.xterm.focus();
+  };
   return (
     <div ref={box} className={css.session} data-session={id} data-running={running !== null}>
-      <div className={css.body}>
+      <div className={css.body} role="presentation" onClick={focusUnlessUsed}>
         <EditorLayer terminal={id} file={editor} onClosed={() => screen?.xterm.focus()} />
         <div className={css.screen}>
           <div ref={host} className={css.host} />
@@ -148,6 +151,16 @@ export function TerminalView({ id }: TerminalViewProps) {
         isEditing={editor !== undefined}
       />
     </div>
+  );
+}
+
+/** A click on a margin or a hint. It would take the focus away, and the next command's letters would be shortcuts. */
+function isIdleClick({ target, currentTarget }: MouseEvent): boolean {
+  // React also delivers the clicks inside portals.
+  if (!(target instanceof Element) || !currentTarget.contains(target)) return false;
+  return (
+    target.closest('button, a, input, label, .xterm') === null &&
+    document.getSelection()?.isCollapsed !== false
   );
 }
 
