@@ -1,4 +1,7 @@
+import * as v from 'valibot';
 import { expect, test } from 'vitest';
+import { measureSchema } from '../../../lessons/format/condition-schema.ts';
+import { evaluateMeasure } from '../../../lessons/format/measure.ts';
 import { writeDraft } from '../../../lessons/format/lesson-draft.ts';
 import { followLesson } from '../../../lessons/format/follow-lesson.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
@@ -200,4 +203,37 @@ test('a second bookmark waits for what happened since the first', async () => {
 
   const { phasesAt } = await playDraft(session);
   expect([phasesAt('starting'), phasesAt('started')]).toEqual([['Pending'], ['Running']]);
+});
+
+test('a step lasts until its command has taken effect, also if no Pod count or phase changes', async () => {
+  const session = await openSession();
+  await show(session, kubectl('kubectl create deployment shop --image=nginx:1.27 --replicas=3'));
+  await show(session, kubectl('kubectl expose deployment shop --port=80'));
+  await show(session, kubectl('kubectl set selector service shop app=typo'));
+  await show(session, kubectl('kubectl set image deploy/shop nginx=nginx:9.99'));
+  await show(session, kubectl('kubectl rollout undo deploy/shop'));
+  await show(session, kubectl('kubectl run t --rm -i --restart=Never --image=busybox -- date'));
+  await show(session, kubectl('kubectl drain node-1 --ignore-daemonsets'), 20);
+
+  const { draft, momentOf, podsAt, phasesAt } = await playDraft(session);
+  const { atUs } = momentOf('set-selector-service-shop-app-ty');
+  const [slice] = session.wholeTrace.objectsAt(atUs, 'endpointslices.discovery.k8s.io/default/shop');
+  expect(fieldAtPath(slice?.object, 'endpoints.0')).toBeUndefined();
+  for (const id of ['rollout-undo-deploy-shop', 'run-t-date', 'drain-node-1'])
+    expect(phasesAt(id), id).toEqual(['Running', 'Running', 'Running']);
+  const nodes = podsAt('drain-node-1').map(({ object }) => fieldAtPath(object, 'spec.nodeName'));
+  expect(nodes).not.toContain('node-1');
+  expect(draft.texts.en?.said['drain-node-1']?.what).not.toBe('You run a command.');
+});
+
+test('the question about a creator asks for the Pod that its answer is about', async () => {
+  const session = await openSession();
+  await show(session, kubectl('kubectl create deployment shop --image=nginx:1.27'));
+  await show(session, kubectl('kubectl run web --image=nginx:1.27'));
+
+  const question = draftOf(session).offers['end']?.askables.find(({ id }) => id === 'creator');
+  const measure = v.parse(measureSchema, question?.fields['answer']);
+  const answer = evaluateMeasure(session.wholeTrace, [], session.playhead.us, { measure, names: {} });
+  expect(answer.value).toBe('kube-controller-manager');
+  expect(question && translatorFor('en').say(question.ask)).toContain('the first Pod in namespace default');
 });

@@ -4,7 +4,13 @@ import type { LessonTrace } from '../../../lessons/format/lesson-trace.ts';
 import type { JournalEntry } from '../../../protocol/action.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { fieldsOfAction } from './action-fields.ts';
-import { type RunEffect, effectsBetween, firstMetUs, hasPodsInTransition } from './effects.ts';
+import {
+  type RunEffect,
+  effectsBetween,
+  firstMetUs,
+  hasPodsInTransition,
+  lastActivityUs,
+} from './effects.ts';
 import { podKeyPattern, nameOfKey } from './pod-key-pattern.ts';
 import { type QuestionCandidate, questionCandidatesAt } from './questions.ts';
 
@@ -51,6 +57,7 @@ interface RunSegment {
 const SECONDS_A_STEP = 20;
 /** A Pod that is still starting or terminating this long after an action is stuck, which is an outcome. */
 const TRANSITION_MAX_IN_US = 45_000_000;
+const REACTION_IN_US = 1_000_000;
 const WAIT_MAX_IN_SECONDS = 600;
 
 /** The author went on before the cluster had finished, so the state at the segment's end is no outcome. */
@@ -154,14 +161,15 @@ class Writer {
     const fromUs = act === null ? (this.beforeUs(atUs) ?? 0) : atUs;
     const toUs = act === null ? atUs : untilUs;
     const done = act === null ? {} : { do: this.named(act, atUs) };
-    const effects = effectsBetween(trace, fromUs, toUs).filter((effect) => this.isRepeatable(effect));
+    const allEffects = effectsBetween(trace, fromUs, toUs);
+    const effects = allEffects.filter((effect) => this.isRepeatable(effect));
     this.offers[id] = {
       effects: effects.map((effect) => ({ ...effect, until: this.renamed(effect.until) })),
       askables: questionCandidatesAt(trace, untilUs),
     };
     const wasBusy = [fromUs, toUs].some((us) => hasPodsInTransition(trace, us));
     // Where nothing came of it, the act itself is what there is to tell.
-    const own = told(fromUs, toUs, effects.length > 0 || wasBusy ? 'last' : 'first');
+    const own = told(fromUs, toUs, allEffects.length > 0 || wasBusy ? 'last' : 'first');
     // An action's step has already waited for what the mark after it shows.
     const hasWaited = act === null && this.run.acts.some((one) => one.atUs === fromUs);
     const until = hasWaited
@@ -190,9 +198,13 @@ class Writer {
     const { trace } = this.run;
     const { atUs, untilUs } = stretch;
     if (isInterrupted(trace, stretch)) return waitFor(untilUs - atUs);
-    const captionUs = caption?.atUs ?? atUs;
-    if (effect === undefined) return waitFor(captionUs - atUs);
-    const restInUs = captionUs - firstMetUs(trace, effect, atUs);
+    const lastUs = lastActivityUs(trace, atUs, Math.min(untilUs, atUs + TRANSITION_MAX_IN_US));
+    // Without a state to wait for, only time brings the outcome. The margin allows for another run's latencies.
+    const hasState = effect !== undefined && isState(effect);
+    const settledUs = hasState || lastUs === undefined ? atUs : lastUs + REACTION_IN_US;
+    const endUs = Math.max(caption?.atUs ?? atUs, settledUs);
+    if (effect === undefined) return waitFor(endUs - atUs);
+    const restInUs = endUs - firstMetUs(trace, effect, atUs);
     return { until: this.renamed(effect.until), ...waitFor(Math.max(restInUs, reactionInUs(effect))) };
   }
 
@@ -310,7 +322,7 @@ const isState = ({ until }: RunEffect): boolean => 'object' in until || 'gone' i
 
 /** At the instant an object is created, no controller has reacted: a Service has no endpoints yet. */
 const reactionInUs = ({ until }: RunEffect): number =>
-  'object' in until && !('has' in until) ? 1_000_000 : 0;
+  'object' in until && !('has' in until) ? REACTION_IN_US : 0;
 
 /** Rounds up to a tenth of a second. Less than a millisecond is no wait. */
 function waitFor(durationInUs: number): DraftStep {

@@ -53,6 +53,12 @@ function setAside(previous: LessonDraft | null): void {
   draftStore.setState({ previous });
 }
 
+/** The draft that `replaceDraft` would discard now, if any. */
+export function draftAtRisk(): LessonDraft | null {
+  const { previous, isUnedited } = draftStore.getState();
+  return isUnedited ? null : previous;
+}
+
 /** Starts another draft. One that nobody has edited does not displace the previous one. */
 export function replaceDraft(next: LessonDraft): void {
   const { draft, previous, isUnedited } = draftStore.getState();

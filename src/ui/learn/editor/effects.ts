@@ -57,6 +57,21 @@ export function firstMetUs(trace: LessonTrace, { until }: RunEffect, fromUs: num
   return events.find((event) => eventMeetsCondition(trace, event, condition) !== null)?.atUs ?? fromUs;
 }
 
+/** Written all the time, whatever the user does. */
+const ROUTINE = /^(?:[\w-]+:)?(?:events|leases)[./]/;
+
+/** The last instant after `fromUs`, up to `toUs`, at which an object changed or a terminal printed. */
+export function lastActivityUs(trace: LessonTrace, fromUs: number, toUs: number): number | undefined {
+  const { events } = trace;
+  return events
+    .slice(countBefore(events, fromUs + 1), countBefore(events, toUs + 1))
+    .findLast((event) =>
+      event.kind === 'object' ? !ROUTINE.test(event.key) : event.kind === 'log' && isTerminal(event.source),
+    )?.atUs;
+}
+
+const isTerminal = (source: string): boolean => /^t\d$/.test(source);
+
 /** What came about behind one instant, up to another: what a person would name first comes first. What was so before is no effect. */
 export function effectsBetween(trace: LessonTrace, fromUs: number, toUs: number): readonly RunEffect[] {
   const changed = new Map<string, 'ADDED' | 'MODIFIED' | 'DELETED'>();
@@ -66,7 +81,7 @@ export function effectsBetween(trace: LessonTrace, fromUs: number, toUs: number)
     if (event === undefined || event.atUs > toUs) break;
     if (event.kind === 'object' && !UNTOLD.test(event.key))
       changed.set(event.key, changed.get(event.key) === 'ADDED' ? 'ADDED' : event.verb);
-    if (event.kind === 'log' && event.stream === 'stderr' && /^t\d$/.test(event.source))
+    if (event.kind === 'log' && event.stream === 'stderr' && isTerminal(event.source))
       printed.push(printedEffect(event.source, event.text));
   }
   const isPod = (key: string) => /(?:^|:)pods\//.test(key);

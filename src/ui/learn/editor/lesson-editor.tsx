@@ -24,7 +24,7 @@ import { recordedRunOf } from './recorded-run.ts';
 import { draftOfRun } from './draft-of-run.ts';
 import { type DraftProblem, draftProblems } from './draft-problems.ts';
 import { draftTextsOf, withTexts } from './edit-draft.ts';
-import { draftStore, replaceDraft, restorePreviousDraft, saveDraft } from './draft-storage.ts';
+import { draftAtRisk, draftStore, replaceDraft, restorePreviousDraft, saveDraft } from './draft-storage.ts';
 import css from './lesson-editor.module.css';
 import { LessonFileButton } from './lesson-file-button.tsx';
 import { TextAreaField } from './text-area-field.tsx';
@@ -44,9 +44,11 @@ export function LessonEditor() {
   // The editor reads the run once, when it opens.
   const isPending = useSessionState(isClusterPending);
   useEffect(() => followLessonLoadFailures(session, setBad), [session]);
+  const [waiting, setWaiting] = useState<LessonDraft | null>(null);
+  const replace = (next: LessonDraft) => (draftAtRisk() === null ? replaceDraft(next) : setWaiting(next));
   const edit = (name: string, content: string) => {
     const read = readDraft(name, content);
-    if (read.draft !== null) replaceDraft(read.draft);
+    if (read.draft !== null) replace(read.draft);
     setBad(read.draft === null ? { text: null, problems: read.problems, name, content: '' } : null);
   };
   return (
@@ -58,22 +60,47 @@ export function LessonEditor() {
     >
       {bad !== null ? (
         <LessonLoadErrorView bad={bad} onMend={() => edit(bad.name, bad.content)} onFile={edit} />
+      ) : waiting !== null ? (
+        <DiscardQuestion next={waiting} onDone={() => setWaiting(null)} />
       ) : isPending ? (
         <p aria-busy>{t('shell.loading')}</p>
       ) : (
-        <Editor draft={draft} onChange={saveDraft} onFile={edit} />
+        <Editor draft={draft} onChange={saveDraft} onReplace={replace} onFile={edit} />
       )}
     </Sheet>
+  );
+}
+
+function DiscardQuestion({ next, onDone }: { readonly next: LessonDraft; readonly onDone: () => void }) {
+  const t = useText();
+  const texts = useStore(draftStore, (state) => state.previous?.texts);
+  const title = texts?.[t.locale]?.title || Object.values(texts ?? {})[0]?.title;
+  const discard = () => {
+    replaceDraft(next);
+    onDone();
+  };
+  return (
+    <div className={css.lessonEditor}>
+      <p role="alert">{title ? t('maker.discard.titled', { title }) : t('maker.discard.untitled')}</p>
+      <p>{t('maker.discard.keep')}</p>
+      <div className={css.row}>
+        <Button look="primary" onClick={onDone}>
+          {t('place.cancel')}
+        </Button>
+        <Button onClick={discard}>{t('maker.discard')}</Button>
+      </div>
+    </div>
   );
 }
 
 interface EditorProps {
   readonly draft: LessonDraft | null;
   readonly onChange: (draft: LessonDraft) => void;
+  readonly onReplace: (draft: LessonDraft) => void;
   readonly onFile: (name: string, content: string) => void;
 }
 
-function Editor({ draft, onChange, onFile }: EditorProps) {
+function Editor({ draft, onChange, onReplace, onFile }: EditorProps) {
   const t = useText();
   const session = useSession();
   useRestoredView();
@@ -88,7 +115,7 @@ function Editor({ draft, onChange, onFile }: EditorProps) {
       <p>{t(draft === null && !canTake ? 'maker.nothing' : 'maker.intro')}</p>
       <div className={css.row}>
         {canTake && (
-          <Button look={draft === null ? 'primary' : 'plain'} onClick={() => replaceDraft(made.draft)}>
+          <Button look={draft === null ? 'primary' : 'plain'} onClick={() => onReplace(made.draft)}>
             {t(draft === null ? 'maker.take' : 'maker.take.again')}
           </Button>
         )}

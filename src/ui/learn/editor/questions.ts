@@ -81,6 +81,7 @@ function countOf(trace: LessonTrace, us: number, key: string): QuestionCandidate
   };
 }
 
+/** `sender` takes the first matching message, so the question has to be about the first Pod. */
 const creator: QuestionCandidate = {
   id: 'creator',
   fields: { click: 'part', answer: { sender: { message: 'POST', about: '*/namespaces/default/pods*' } } },
