@@ -144,6 +144,56 @@ test('an assignment that is being written survives a reload', async () => {
   await expect(field(page, 'Link to the assignment')).toHaveValue(link);
 });
 
+test('the assignment form warns of a due date in the past', async () => {
+  const page = await openPage('/?mode=labs&page=assignments');
+  const due = page.locator('input[type="datetime-local"]');
+  await due.fill('2001-01-01T10:00');
+  await expect(page.getByRole('alert')).toContainText('This due date has passed');
+  await due.fill('2999-01-01T10:00');
+  await expect(page.getByRole('alert')).toHaveCount(0);
+});
+
+test('grades cannot be exported while some are still missing', async () => {
+  const page = await openPage('/?mode=labs&page=assignments');
+  await field(page, 'Title').fill('Week 1');
+  await page.getByRole('checkbox', { name: /^Fix Pods that never start/ }).click();
+  await page.goto(await assignmentLink(page));
+  await field(page, 'Your name').fill('Ada');
+  await button(page, 'Start').click();
+  await waitForLab(page);
+  await typeLine(page, 'kubectl get pods');
+  await expect(terminalOf(page)).toContainText(/No resources|NAME/);
+  await button(page, 'More actions').click();
+  await page.getByRole('menuitem', { name: 'Give up' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Give up' }).click();
+  await button(page, 'Show results').click();
+  const handIn = await download(page, 'Save as file');
+
+  await page.goto('/?mode=labs&page=grading');
+  page.profile.engineGate.hold();
+  await filePicker(page).setInputFiles(new File([handIn], 'ada.json'));
+  await expect(page.getByRole('row', { name: /^Ada/ })).toContainText('Waiting');
+  await expect(button(page, 'Export CSV')).toBeDisabled();
+  page.profile.engineGate.release();
+  await expect(button(page, 'Export CSV')).toBeEnabled();
+});
+
+test('Make a lab suggests no check of a timestamp, and can remove a command check', async () => {
+  const page = await openPage('/?mode=playground');
+  await runInTerminal(page, 'kubectl cordon node-1');
+  await advanceBy(page, 5_000_000);
+  page.session.set({ overlay: 'lab-maker' });
+  await expect(page.getByRole('checkbox', { name: /spec\.taints\[0\]\.key/ })).toBeVisible();
+  await expect(page.getByRole('checkbox', { name: /timeAdded/ })).toHaveCount(0);
+
+  await field(page, 'Command that must succeed').fill('kubectl get service typo');
+  await button(page, 'Add check').click();
+  await expect(page.getByText('Still fails after the repair')).toBeVisible();
+  await button(page, 'Remove check').click();
+  await expect(page.getByRole('checkbox', { name: /spec\.unschedulable/ })).toBeVisible();
+  await expect(page.getByText('Still fails after the repair')).toHaveCount(0);
+});
+
 test("Make a lab waits for the user's cluster", async () => {
   const page = await openPage('/?mode=playground');
   await runInTerminal(page, 'kubectl create deployment web --image=nginx:lates');

@@ -1,6 +1,6 @@
 /** The form that makes an assignment. Its link follows the fields. */
 import { ArrowUp, X } from 'lucide-react';
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import {
   type Assignment,
   cleanLine,
@@ -94,6 +94,7 @@ export function AssignmentForm() {
 function Terms() {
   const t = useText();
   const { title, mode, minutes, due, content } = useDraft();
+  const [openedInMs] = useState(Date.now);
   return (
     <>
       <label className={css.field}>
@@ -142,6 +143,11 @@ function Terms() {
       {!isValidLimit(minutes) && (
         <p className={css.problem} role="alert">
           {t('assignment.limit.range', { most: LIMIT_MAX_IN_MINUTES })}
+        </p>
+      )}
+      {Date.parse(due) < openedInMs && (
+        <p className={css.warning} role="alert">
+          {t('assignment.due.field.past')}
         </p>
       )}
     </>

@@ -57,7 +57,12 @@ export function GradingPage() {
       <Progress book={book} />
       <NotGraded book={book} />
       {tables.map((table) => (
-        <ResultsSection key={table.key} table={table} onRemove={(id) => book.remove(id)} />
+        <ResultsSection
+          isGrading={state.isRunning}
+          key={table.key}
+          table={table}
+          onRemove={(id) => book.remove(id)}
+        />
       ))}
     </div>
   );

@@ -43,10 +43,11 @@ const percentText = (percent: number | null): string => (percent === null ? '' :
 
 interface SectionProps {
   readonly table: ResultTable;
+  readonly isGrading: boolean;
   readonly onRemove: (entryId: number) => void;
 }
 
-export function ResultsSection({ table, onRemove }: SectionProps) {
+export function ResultsSection({ table, isGrading, onRemove }: SectionProps) {
   const t = useText();
   const { outline, columns } = table;
   // An exam has too many tasks for their titles, and no hints.
@@ -67,7 +68,7 @@ export function ResultsSection({ table, onRemove }: SectionProps) {
             {t('grading.count', { n: rows.length })} · {termsText(outline, t)} · {t('grading.open.hint')}
           </p>
         </div>
-        <Button icon={Download} onClick={exportCsv}>
+        <Button icon={Download} disabled={isGrading} onClick={exportCsv}>
           {t('grading.export')}
         </Button>
       </header>

@@ -1,5 +1,6 @@
+import { X } from 'lucide-react';
 import { useState } from 'react';
-import { Button } from '../../kit/button.tsx';
+import { Button, IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { LITERAL_INPUT } from '../../kit/literal-input.ts';
 import { changeDraft, include } from './draft-store.ts';
@@ -10,13 +11,21 @@ import type { SuggestedCheck } from './suggest-checks.ts';
 export interface OfferedCheck extends SuggestedCheck {
   readonly role: CheckRole;
   readonly isChosen: boolean;
+  /** The command, if the teacher added this check. */
+  readonly ownLine?: string;
 }
 
 const ROLES = ['goal', 'guard', 'fails'] as const;
 
-function CheckRow({ check: { key, label, role, isChosen, plan } }: { readonly check: OfferedCheck }) {
+function CheckRow({
+  check: { key, label, role, isChosen, plan, ownLine },
+}: {
+  readonly check: OfferedCheck;
+}) {
   const t = useText();
   const rename = (text: string) => changeDraft(({ labels }) => ({ labels: { ...labels, [key]: text } }));
+  const remove = () =>
+    changeDraft(({ commands }) => ({ commands: commands.filter(({ line }) => line !== ownLine) }));
   return (
     <li className={css.check}>
       <input
@@ -32,6 +41,9 @@ function CheckRow({ check: { key, label, role, isChosen, plan } }: { readonly ch
         value={label}
         onChange={({ currentTarget }) => rename(currentTarget.value)}
       />
+      {ownLine !== undefined && (
+        <IconButton size="small" icon={X} label={t('lab-maker.command.remove')} onClick={remove} />
+      )}
       {'experiment' in plan && <small>{t('lab-maker.on-submit')}</small>}
     </li>
   );

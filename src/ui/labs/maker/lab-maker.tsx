@@ -88,11 +88,20 @@ function useOfferedChecks(
   if (evaluated?.of !== suggested) return undefined;
   return suggested.flatMap((check, i) => {
     const role = evaluated.roles[i] ?? 'fails';
+    const own = commands[i - (suggested.length - commands.length)];
     // Of the checks that still fail, only the teacher's own are worth showing.
-    if (role === 'fails' && i < suggested.length - commands.length) return [];
+    if (role === 'fails' && own === undefined) return [];
     const isDefault = check.isRecommended && !(role === 'guard' && 'experiment' in check.plan);
     const isChosen = role !== 'fails' && (included[check.key] ?? isDefault);
-    return [{ ...check, label: labels[check.key] ?? check.label, role, isChosen }];
+    return [
+      {
+        ...check,
+        label: labels[check.key] ?? check.label,
+        role,
+        isChosen,
+        ...(own && { ownLine: own.line }),
+      },
+    ];
   });
 }
 

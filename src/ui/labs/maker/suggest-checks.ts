@@ -38,7 +38,7 @@ const fieldOf = (value: unknown, ...path: readonly string[]): unknown =>
 
 /** The JSONPaths of the values that are new or different, with those values. */
 function changedFields(before: unknown, after: unknown, path = ''): readonly (readonly [string, unknown])[] {
-  if (jsonEqual(before, after) || /^metadata\.annotations|restartedAt$/.test(path)) return [];
+  if (jsonEqual(before, after) || /^metadata\.annotations|(?:restartedAt|timeAdded)$/.test(path)) return [];
   if (Array.isArray(after))
     return after.flatMap((item, i) => changedFields(fieldOf(before, String(i)), item, `${path}[${i}]`));
   if (!isObject(after)) return after === null ? [] : [[path, after]];
