@@ -75,6 +75,25 @@ test('a draft that files have replaced can be restored, also after a reload', as
   }
 });
 
+test('the editor asks before a third draft displaces the previous one', async () => {
+  const page = await openEditor(LESSON);
+  await field(page, 'Title').fill('Monday');
+  await edit(page, LESSON);
+  await expect(field(page, 'Title')).toHaveValue('Mine');
+  await field(page, 'Title').fill('Tuesday');
+  await edit(page, LESSON);
+  await expect(page.getByRole('alert')).toContainText('“Monday”');
+  await button(page, 'Cancel').click();
+  await button(page, 'Restore previous draft').click();
+  await expect(field(page, 'Title')).toHaveValue('Monday');
+
+  await edit(page, LESSON);
+  await button(page, 'Discard and continue').click();
+  await expect(field(page, 'Title')).toHaveValue('Mine');
+  await button(page, 'Restore previous draft').click();
+  await expect(field(page, 'Title')).toHaveValue('Monday');
+});
+
 test('a mistake that the editor has no field for leads to a text editor', async () => {
   const page = await openPage(PLAYGROUND);
   await page.drop(new File([LESSON.replace('    wait', '\twait')], 'mine.lesson'));
@@ -141,4 +160,11 @@ test('an assignment refuses a lesson file and says what it is', async () => {
   await expect(readLabFile(new File([LESSON], 'mine.lesson'))).rejects.toMatchObject({
     text: { code: 'assignment.bad.lesson' },
   });
+});
+
+test('Share names the header that an embed needs from its host', async () => {
+  const page = await openPage(PLAYGROUND);
+  await button(page, 'Share this moment').click();
+  await page.getByText('Embed in a web page').click();
+  await expect(page.getByRole('dialog')).toContainText('Access-Control-Allow-Origin: *');
 });

@@ -30,6 +30,7 @@ export function EmbedSnippet({ address }: { readonly address: string }) {
         aria-label={t('embed.snippet.label')}
         onFocus={(event) => event.currentTarget.select()}
       />
+      <p className={css.hint}>{t('embed.snippet.header')}</p>
       <Button onClick={() => void copy()}>
         <Icon size={16} strokeWidth={1.75} aria-hidden />
         <span aria-live="polite">{t(isCopied ? 'share.copied' : 'embed.snippet.copy')}</span>
