@@ -1,9 +1,10 @@
 /** YAML beside the record, a task with blanks, and each step's command, in a teacher's own lesson. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { asLessonStep, storyStepAt } from '../../src/ui/narration/story-step.ts';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
-import { runningLesson, stepLessonTo } from './support/lessons.ts';
+import { builtInLesson, openLessonFromPalette, runningLesson, stepLessonTo } from './support/lessons.ts';
 
 const PROJECTOR = { width: 1280, height: 720, media: ['prefers-reduced-motion: reduce'] };
 const LESSON = readFileSync('src/ui/learn/fill-in/testing/write-a-service.lesson', 'utf8');
@@ -111,4 +112,41 @@ test('Skip applies the right answer, and later steps show their commands', async
   await expect(command).toHaveText('$ kubectl delete pod -l app=cart --wait=false');
   await stepLessonTo(page, 'listed');
   await expect(command).toHaveText('$ kubectl get pods -l app=shop');
+});
+
+test('Enter in a blank moves on to one that is still empty', async () => {
+  const page = await openAt('write-a-service');
+  const { selector, port } = partsOf(page);
+  await selector.fill('shop');
+  await selector.press('Enter');
+  await expect(port).toBeFocused();
+});
+
+test('back at a solved task, a wrong answer keeps the focus and never shows the next step', async () => {
+  const page = await openPage('/?mode=playground', PROJECTOR);
+  await openLessonFromPalette(page, builtInLesson('it-comes-back'));
+  await stepLessonTo(page, 'write-a-deployment');
+  page.session.set({ reducedMotion: false });
+  const { status } = partsOf(page);
+  const replicas = page.getByRole('textbox', { name: 'Value of spec.replicas' });
+  await replicas.fill('3');
+  await page.getByRole('textbox', { name: /image$/ }).fill('nginx:1.27');
+  await replicas.press('Enter');
+  await expect(page.getByText(/^Step 13 of/)).toBeVisible();
+  const { session } = page;
+  await page.eventually(() => session.state.playing || session.state.searching).toBe(false);
+  await page.keyboard.press('PageUp');
+  await expect(page.getByText(/^Step 12 of/)).toBeVisible();
+  await page.eventually(() => session.state.playing || session.state.searching).toBe(false);
+
+  const seen = new Set<number | undefined>();
+  session.playhead.subscribe(() => {
+    seen.add(asLessonStep(storyStepAt(session.storySteps, session.playhead.us))?.position.step);
+  });
+  await replicas.fill('2');
+  await replicas.press('Enter');
+  await expect(status).toContainText('Check failed');
+  await page.eventually(() => session.playhead.isActing).toBe(false);
+  expect([...seen]).not.toContain(13);
+  await expect(replicas).toBeFocused();
 });

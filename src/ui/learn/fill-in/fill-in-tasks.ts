@@ -64,6 +64,8 @@ export class FillInTasks {
   #attemptCount = 0;
   /** Counts the learner's inputs, so that the engine's answer to an earlier one is dropped. */
   #turn = 0;
+  /** The task whose answer was sent last, and `trace.cuts` at that time. */
+  #sent: { readonly index: number; readonly cuts: number } | undefined;
 
   constructor(session: Session, lesson: Lesson, reading: LessonNarration) {
     this.#session = session;
@@ -118,6 +120,7 @@ export class FillInTasks {
         dryRun: result,
         isUnchecked: results === undefined,
       });
+    this.#sent = { index: this.#lesson.steps.indexOf(moment.step), cuts: session.trace.cuts };
     this.#set(task, { values, phase: 'applied', dryRun: result, results, appliedAtUs: atUs });
     this.#attemptCount += 1;
     const remark = translatorFor(session.state.locale)('manifest-step.attempt', { n: this.#attemptCount });
@@ -126,6 +129,10 @@ export class FillInTasks {
     const own = { ...command, line };
     const action = freeTerminalFor(session, { lesson: this.#lesson, reading: this.#reading }, own) ?? own;
     await session.actAsIs(toEngineAction(action, []));
+    if (session.playhead.isActing) return;
+    // A refused action cuts nothing off.
+    this.#sent = undefined;
+    this.store.setState({});
   }
 
   /** Prepares for the lesson's own answer, which runs a microsecond after the playhead. */
@@ -155,7 +162,10 @@ export class FillInTasks {
   /** Gives the picture of each task, and of the step after it, the learner's answer. */
   withAnswers(steps: readonly LessonStoryStep[]): readonly LessonStoryStep[] {
     if (!this.#lesson.steps.some(hasBlanks)) return steps;
-    return steps.map((step, i) => {
+    // Until the engine has cut it off, the trace goes on with the steps that an earlier answer led to.
+    const valid =
+      this.#sent?.cuts === this.#session.trace.cuts ? steps.slice(0, this.#sent.index + 1) : steps;
+    return valid.map((step, i) => {
       const task = step.form?.manifest && this.#taskStateAt(i);
       return task && step.form ? { ...step, form: { ...step.form, task } } : step;
     });

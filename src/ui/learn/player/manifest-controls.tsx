@@ -1,5 +1,5 @@
 /** The real controls over the picture of a manifest: its blanks, Apply and Show all. */
-import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { hasBlanks } from '../../../lessons/format/has-blanks.ts';
@@ -40,7 +40,10 @@ function Blanks({ played, moment, manifest }: ControlsProps & { readonly manifes
   const { values } = answer;
   const phase = useAtPlayhead((_, us) => answerAt(answer, us).phase);
   useEffect(() => fillIns.previewRestored(moment), [fillIns, moment]);
+  const inputs = useRef<(HTMLInputElement | null)[]>([]);
+  const empty = values.findIndex((value) => value.trim() === '');
   const apply = () => {
+    inputs.current[empty]?.focus();
     played.store.setState({ skipRequestedAt: null });
     playhead.pause();
     void fillIns.apply(moment);
@@ -54,6 +57,9 @@ function Blanks({ played, moment, manifest }: ControlsProps & { readonly manifes
       {blanksOf(manifest).map(({ path }, i) => (
         <Over key={path.join('.')} shape={CONTROL_IDS.blank(i)}>
           <input
+            ref={(input) => {
+              inputs.current[i] = input;
+            }}
             className={css.blank}
             aria-label={t('manifest-step.blank', { path: path.join('.') })}
             placeholder="?"
@@ -70,7 +76,7 @@ function Blanks({ played, moment, manifest }: ControlsProps & { readonly manifes
           type="button"
           className={css.button}
           aria-label={t('manifest-step.apply')}
-          aria-disabled={phase !== 'editing' || values.some((value) => value.trim() === '')}
+          aria-disabled={phase !== 'editing' || empty >= 0}
           onClick={apply}
         />
       </Over>
