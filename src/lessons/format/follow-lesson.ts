@@ -168,7 +168,7 @@ function conditionsOf(
   });
 }
 
-/** The next event that is like this, up to an instant; a message must have arrived, so that one can stand in the middle of its way. */
+/** The next event that is like this, up to an instant; a message must be halfway, where its step holds and the next action cuts the trace. */
 function findEvent<T>(
   trace: LessonTrace,
   search: Search,
@@ -180,10 +180,10 @@ function findEvent<T>(
     if (event.atUs > untilUs) return null;
     const found = look(event);
     if (found === null) continue;
-    if (event.kind === 'hop' && event.dueAtUs > trace.frontierUs) return null;
-    search.at += 1;
     // The dashboard's page shows a response only once it has arrived.
     const atUs = event.kind === 'hop' && event.to === 'browser' ? event.dueAtUs : event.atUs;
+    if (event.kind === 'hop' && Math.floor((atUs + event.dueAtUs) / 2) > trace.frontierUs) return null;
+    search.at += 1;
     search.sinceUs = Math.max(search.sinceUs, atUs);
     search.cause = event;
     return found;

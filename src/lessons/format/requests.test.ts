@@ -101,3 +101,19 @@ test('a choice such as 1+ takes in every number from there on', () => {
     .map((moment) => verdictOf(trace, moments, moment)?.answer);
   expect(answers).toEqual(['1+', '0']);
 });
+
+test('a step that holds in the middle of a message is still found when an action cuts the trace there', () => {
+  const yaml = `minutes: 1
+goal: [{ object: nodes/node-1 }]
+steps:
+  - question: q
+  - { say: sent, until: { message: GET } }
+  - { say: next, do: { kubectl: get pods } }
+  - end: e
+`;
+  const { lesson: waiting } = readLesson({ id: 'x', yaml, en: '', chinese: '' });
+  const events = [{ ...get(10, 'shop-a'), dueAtUs: 30 }];
+  const holdAt = (frontierUs: number) =>
+    followLesson(waiting, 0)({ ...trace, events, frontierUs }).moments[1]?.standUs;
+  expect([19, 20, 100].map(holdAt)).toEqual([undefined, 20, 20]);
+});
