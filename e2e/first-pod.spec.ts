@@ -103,7 +103,7 @@ test('the first Pod’s messages move, and the keyboard and the mouse reach them
 
   await test.step('Go to and the speed menu are accessible', async () => {
     await page.keyboard.press('g');
-    const sheet = page.getByRole('dialog', { name: 'Go to a step' });
+    const sheet = page.getByRole('dialog', { name: 'Go to a message' });
     await sheet.getByRole('combobox').fill('3');
     await expect(sheet.getByRole('option').first()).toBeVisible();
     await expectAccessible(page, 'Go to');

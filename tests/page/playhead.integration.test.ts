@@ -94,7 +94,7 @@ test('keys go forward and back by message and by bookmark', async () => {
 test('Go to finds a time, a message number, a resourceVersion and a word', async () => {
   const page = await openWithFirstPod();
   const { trace } = page.session;
-  const sheet = page.getByRole('dialog', { name: 'Go to a step' });
+  const sheet = page.getByRole('dialog', { name: 'Go to a message' });
   const search = async (text: string) => {
     await page.keyboard.press('g');
     await sheet.getByRole('combobox').fill(text);
@@ -108,6 +108,9 @@ test('Go to finds a time, a message number, a resourceVersion and a word', async
   await goTo('13.5s');
   expect(nowUs(page)).toBe(13_500_000);
 
+  await search('3');
+  await expect(sheet.getByRole('option').first()).toContainText('Message 3');
+  await page.keyboard.press('Escape');
   await goTo('3');
   await expect(inspectorOf(page)).toContainText('GET');
   const actedUs = trace.notes.find(({ code }) => code === 'root.action')?.atUs ?? 0;

@@ -14,14 +14,14 @@ import { type GoToResult, findGoToResults } from './search.ts';
 
 const ICONS = {
   time: Clock,
-  step: Footprints,
+  message: Footprints,
   revision: Database,
   version: Database,
   mark: Bookmark,
   event: Search,
 } as const;
 
-/** One line that finds a step, a time, a revision, a bookmark or a word; the arrows choose, Enter goes there. */
+/** One line that finds a message, a time, a revision, a bookmark or a word; the arrows choose, Enter goes there. */
 export function GoTo() {
   const t = useText();
   const session = useSession();
@@ -106,8 +106,8 @@ function titleOf(t: Translate, place: GoToResult): string {
   switch (place.kind) {
     case 'time':
       return t('transport.goto.time', { clock: formatClock(place.atUs) });
-    case 'step':
-      return t('transport.goto.step', { n: place.n });
+    case 'message':
+      return t('transport.goto.message', { n: place.n });
     case 'revision':
       return t('transport.goto.revision', { n: place.n, member: place.member });
     case 'version':

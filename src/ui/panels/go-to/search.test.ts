@@ -53,9 +53,9 @@ test.each([
 });
 
 describe('a line', () => {
-  test('that is a number is a step, and a second where that is computed', () => {
-    const [step, time] = find('3');
-    expect(step).toMatchObject({ kind: 'step', event: { id: foreground[2]?.id } });
+  test('that is a number is a message, and a second where that is computed', () => {
+    const [message, time] = find('3');
+    expect(message).toMatchObject({ kind: 'message', event: { id: foreground[2]?.id } });
     expect(time).toEqual({ kind: 'time', atUs: 3_000_000 });
     expect(find('100000').some((place) => place.kind === 'time')).toBe(false);
   });

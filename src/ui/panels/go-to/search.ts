@@ -1,4 +1,4 @@
-/** Searches a branch for a step number, time, revision, bookmark or word. */
+/** Searches a branch for a message number, time, revision, bookmark or word. */
 import type { HopEvent, TraceEvent } from '../../../protocol/trace.ts';
 import type { UserBookmark } from '../../storage/user-bookmark.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -6,7 +6,7 @@ import type { TraceWindow } from '../../trace/trace-window.ts';
 /** Somewhere to go: an instant, and why it was found. */
 export type GoToResult =
   | { readonly kind: 'time'; readonly atUs: number }
-  | { readonly kind: 'step'; readonly atUs: number; readonly n: number; readonly event: TraceEvent }
+  | { readonly kind: 'message'; readonly atUs: number; readonly n: number; readonly event: TraceEvent }
   | { readonly kind: 'revision'; readonly atUs: number; readonly n: number; readonly member: string }
   | { readonly kind: 'version'; readonly atUs: number; readonly n: number; readonly event: TraceEvent }
   | { readonly kind: 'mark'; readonly atUs: number; readonly name: string }
@@ -14,7 +14,7 @@ export type GoToResult =
 
 export interface GoToContext {
   readonly trace: TraceWindow;
-  /** The playhead: steps are counted from the last action before it, and what lies near it is found first. */
+  /** The playhead: messages are counted from the last action before it, and what lies near it is found first. */
   readonly us: number;
   readonly etcd: readonly string[];
   readonly marks: readonly UserBookmark[];
@@ -55,8 +55,8 @@ export function parseTimeInput(text: string): number | null {
 
 function byNumber(n: number, { trace, us, etcd }: GoToContext): readonly GoToResult[] {
   const found: GoToResult[] = [];
-  const step = nthStep(trace, us, n);
-  if (step !== undefined) found.push({ kind: 'step', n, atUs: middleOf(step), event: step });
+  const message = nthMessage(trace, us, n);
+  if (message !== undefined) found.push({ kind: 'message', n, atUs: middleOf(message), event: message });
   const version = trace.events.find((event) => event.kind === 'object' && event.resourceVersion === n);
   if (version !== undefined) found.push({ kind: 'version', n, atUs: version.atUs, event: version });
   const revision = firstRevision(trace, etcd, n);
@@ -65,14 +65,14 @@ function byNumber(n: number, { trace, us, etcd }: GoToContext): readonly GoToRes
 }
 
 /** The n-th message that a person follows since the last action before `us`, as the numbers on tokens count them. */
-export function nthStep(trace: TraceWindow, us: number, n: number): HopEvent | undefined {
+export function nthMessage(trace: TraceWindow, us: number, n: number): HopEvent | undefined {
   const action = trace.notes.findLast((note) => note.code === 'root.action' && note.atUs <= us);
   const fromUs = action?.atUs ?? 0;
-  let step = 0;
+  let count = 0;
   for (const hop of trace.hops) {
     if (hop.atUs < fromUs || hop.background) continue;
-    step += 1;
-    if (step === n) return hop;
+    count += 1;
+    if (count === n) return hop;
   }
   return undefined;
 }
