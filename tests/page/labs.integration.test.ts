@@ -57,8 +57,10 @@ test('a lab is found, solved with a hint, debriefed and recorded', async () => {
   await waitForLab(page);
 
   await expect(button(page, /What to compare/)).toBeDisabled();
-  await button(page, 'Show −5 points: Where to look').click();
-  await expect(page.getByRole('region', { name: 'Hints' })).toContainText('Follow the request');
+  await button(page, 'Show −5 points: Where to look').press('Enter');
+  const hints = page.getByRole('region', { name: 'Hints' });
+  await expect(hints).toContainText('Follow the request');
+  await expect(hints.locator('li[data-focus-ring]')).toBeFocused();
   await solveLab(page);
   await button(page, 'Submit task').click();
   const debrief = page.getByRole('region', { name: 'Debrief' });

@@ -5,6 +5,7 @@ import { type MouseEvent, useEffect, useRef, useState } from 'react';
 import { HINT_COSTS } from '../../../labs/attempt.ts';
 import type { Lab, LabProblem } from '../../../labs/format/lab.ts';
 import { Button } from '../../kit/button.tsx';
+import { focusRegion } from '../../kit/focus-region.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
 import { useDiagnosis } from '../../widgets/diagnosis/use-diagnosis.ts';
@@ -50,7 +51,7 @@ export function Hints({ task }: { readonly task: LabTask }) {
     // The button disappears, so the focus moves to the hint.
     requestAnimationFrame(() => {
       const item = list.current?.querySelectorAll<HTMLElement>(':scope > li')[opened];
-      item?.focus({ preventScroll: true });
+      focusRegion(item ?? null);
       item?.scrollIntoView({ block: 'start' });
       // Where the hints are docked at the bottom, the panel can show the task again.
       const section = list.current?.closest('section');
