@@ -97,3 +97,18 @@ test.each([
   await page.wait(1000);
   expect(page.session.state.replay).toBeNull();
 });
+
+test('a letter that is typed while a dialog is still opening is no shortcut', async () => {
+  const page = await openWithFirstPod();
+  await page.input(() => {
+    for (const key of 'gx') page.window.dispatchEvent(new page.window.KeyboardEvent('keydown', { key }));
+  });
+  expect(page.session.state).toMatchObject({ overlay: 'go-to', faultMenu: null });
+});
+
+test('Tab reaches the zoom buttons of the toolbar from left to right', async () => {
+  const page = await openWithFirstPod();
+  await buttonOf(page, 'Zoom out').focus();
+  await page.keyboard.press('Tab');
+  await expect(buttonOf(page, 'Zoom in')).toBeFocused();
+});

@@ -1,4 +1,5 @@
 import { Crosshair, LayoutDashboard, type LucideIcon, Maximize, Minus, Plus } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { type TextCode, useText } from '../../kit/i18n.ts';
 import { Slot, useSlot } from '../../kit/slot.tsx';
@@ -25,8 +26,49 @@ export function ZoomControls({ isRow, following, isMoved, canPutBack }: ZoomCont
 
   const hasMessage = useSessionState((state) => state.selection?.kind === 'hop');
   const control = (icon: LucideIcon, label: TextCode, command: ViewCommand, keyName: string) => (
-    <Control icon={icon} label={t(label)} keyName={keyName} onClick={() => session.view(command)} />
+    <Control
+      key={command}
+      icon={icon}
+      label={t(label)}
+      keyName={keyName}
+      onClick={() => session.view(command)}
+    />
   );
+  // The toolbar grows to the left, so that the buttons that come and go do not move the others.
+  const inOrder = (items: ReactNode[]) => (toolbar ? items.toReversed() : items);
+  const groups = [
+    <div key="zoom" className={css.pair}>
+      {inOrder([
+        control(Plus, 'canvas.zoom.in', 'zoom-in', '+'),
+        control(Minus, 'canvas.zoom.out', 'zoom-out', '−'),
+      ])}
+    </div>,
+    <div key="reset" className={css.pair}>
+      {inOrder([
+        (isMoved || !toolbar) && control(Maximize, 'canvas.zoom.fit', 'fit', '0'),
+        canPutBack && (
+          <Control
+            key="arrange"
+            icon={LayoutDashboard}
+            label={t('canvas.arrange.given')}
+            onClick={() => session.arrange({})}
+          />
+        ),
+      ])}
+    </div>,
+    (hasMessage || following) && (
+      <div key="follow" className={css.pair}>
+        <Control
+          icon={Crosshair}
+          label={t('canvas.zoom.follow')}
+          keyName="F"
+          pressed={following}
+          onClick={() => session.view('follow')}
+        />
+      </div>
+    ),
+    <Slot key="slot" name="control:beside-zoom" className={css.pair} />,
+  ];
   const controls = (
     <div
       className={toolbar ? css.toolbar : css.controls}
@@ -34,32 +76,7 @@ export function ZoomControls({ isRow, following, isMoved, canPutBack }: ZoomCont
       role="group"
       aria-label={t('canvas.zoom')}
     >
-      <div className={css.pair}>
-        {control(Plus, 'canvas.zoom.in', 'zoom-in', '+')}
-        {control(Minus, 'canvas.zoom.out', 'zoom-out', '−')}
-      </div>
-      <div className={css.pair}>
-        {(isMoved || !toolbar) && control(Maximize, 'canvas.zoom.fit', 'fit', '0')}
-        {canPutBack && (
-          <Control
-            icon={LayoutDashboard}
-            label={t('canvas.arrange.given')}
-            onClick={() => session.arrange({})}
-          />
-        )}
-      </div>
-      {(hasMessage || following) && (
-        <div className={css.pair}>
-          <Control
-            icon={Crosshair}
-            label={t('canvas.zoom.follow')}
-            keyName="F"
-            pressed={following}
-            onClick={() => session.view('follow')}
-          />
-        </div>
-      )}
-      <Slot name="control:beside-zoom" className={css.pair} />
+      {inOrder(groups)}
     </div>
   );
   return toolbar ? createPortal(controls, toolbar) : controls;
