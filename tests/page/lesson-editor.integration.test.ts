@@ -94,6 +94,27 @@ test('the editor asks before a third draft displaces the previous one', async ()
   await expect(field(page, 'Title')).toHaveValue('Monday');
 });
 
+test('a stray step is removed and comes back with its text, but not one that others need', async () => {
+  const stray = '  - say: typo\n    do: { kubectl: get podz }\n';
+  const page = await openEditor(
+    `${LESSON.replace('  - check: who', `${stray}$&`)}\n## typo\nMy own words.\n`,
+  );
+  await button(page, 'Remove step').click();
+  await expect(page.getByRole('dialog')).not.toContainText('get podz');
+  await expect(button(page, 'Preview')).toBeEnabled();
+  await button(page, 'Undo removal').click();
+  await expect(page.getByRole('dialog')).toContainText('My own words.');
+  await expect(button(page, 'Undo removal')).toHaveCount(0);
+});
+
+test('a preview leads back to the editor', async () => {
+  const page = await openEditor(LESSON);
+  await button(page, 'Preview').click();
+  await button(page, 'Back to the editor').click();
+  await expect(field(page, 'Title')).toHaveValue('Mine');
+  expect(page.session.state.place.kind).toBe('playground');
+});
+
 test('a mistake that the editor has no field for leads to a text editor', async () => {
   const page = await openPage(PLAYGROUND);
   await page.drop(new File([LESSON.replace('    wait', '\twait')], 'mine.lesson'));

@@ -102,7 +102,16 @@ function freeId(draft: LessonDraft, kind: string): string {
   }
 }
 
-/** Takes a question out, with all that is said to its answers. */
+/** A question can always go. A caption cannot if it shows an answer, or what the learner's action did. */
+export function isRemovable({ plan: { steps } }: LessonDraft, at: number): boolean {
+  const step = steps[at] ?? {};
+  const kind = draftStepKind(step);
+  if (kind !== 'say') return kind === 'predict' || kind === 'check';
+  const showsAnswer = steps.some(({ answer }) => Object(answer).at === textIdOf(step));
+  return !showsAnswer && !['break', 'try'].includes(draftStepKind(steps[at - 1] ?? {}));
+}
+
+/** Takes a step out, with its texts in every language. */
 export function withoutStep(draft: LessonDraft, at: number): LessonDraft {
   const id = textIdOf(draft.plan.steps[at] ?? {});
   const texts = Object.entries(draft.texts).map(([locale, own]) => {

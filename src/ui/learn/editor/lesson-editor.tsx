@@ -4,7 +4,6 @@
  */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import type { FileProblem } from '../../../base/schema/file-problem.ts';
 import type { LessonDraft } from '../../../lessons/format/lesson-draft.ts';
 import { readDraft, writeDraft } from '../../../lessons/format/lesson-draft.ts';
 import { readLessonFile } from '../../../lessons/format/lesson-file.ts';
@@ -16,20 +15,20 @@ import { SegmentedControl } from '../../kit/tabs.tsx';
 import { lessonWarnings } from '../../lesson-state/lesson-warnings.ts';
 import { useTopology } from '../../canvas/input/use-topology.ts';
 import type { RelatedForm } from '../../forms/related-forms.ts';
-import { StorageNote } from '../../widgets/storage-notice/storage-note.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { isClusterPending } from '../../session/state.ts';
 import { offeredForms } from './offered-forms.ts';
 import { recordedRunOf } from './recorded-run.ts';
 import { draftOfRun } from './draft-of-run.ts';
 import { type DraftProblem, draftProblems } from './draft-problems.ts';
-import { draftTextsOf, withTexts } from './edit-draft.ts';
+import { draftTextsOf, withoutStep, withTexts } from './edit-draft.ts';
 import { draftAtRisk, draftStore, replaceDraft, restorePreviousDraft, saveDraft } from './draft-storage.ts';
+import { EditorFooter } from './editor-footer.tsx';
 import css from './lesson-editor.module.css';
 import { LessonFileButton } from './lesson-file-button.tsx';
 import { TextAreaField } from './text-area-field.tsx';
-import { lessonLoadFailureOf, followLessonLoadFailures, openLessonFile } from './open-lesson.ts';
-import { fileNameOf, saveFile } from '../../kit/save-file.ts';
+import { lessonLoadFailureOf, followLessonLoadFailures } from './open-lesson.ts';
+import { fileNameOf } from '../../kit/save-file.ts';
 import { StepCard } from './step-card.tsx';
 import { useRestoredView } from './step-view-fields.tsx';
 import { LessonLoadErrorView } from './lesson-load-error.tsx';
@@ -154,6 +153,12 @@ function Written({ draft, offers, onChange }: WrittenProps) {
   const warnings = useMemo(() => lessonWarnings(read), [read]);
   const of = (step: number) => [...problems, ...warnings].filter((problem) => problem.step === step);
   const forms = useOfferedForms();
+  const [removal, setRemoval] = useState<{ readonly before: LessonDraft; readonly after: LessonDraft }>();
+  const remove = (at: number) => {
+    const after = withoutStep(draft, at);
+    setRemoval({ before: draft, after });
+    onChange(after);
+  };
   return (
     <>
       <div className={css.row}>
@@ -193,14 +198,16 @@ function Written({ draft, offers, onChange }: WrittenProps) {
             key={JSON.stringify(Object.values(step)[0])}
             {...{ draft, at, locale, offers, forms, onChange }}
             problems={of(at)}
+            onRemove={() => remove(at)}
           />
         ))}
       </ol>
-      <Footer
+      <EditorFooter
         {...{ name, content }}
         broken={read.problems}
         count={problems.length}
         warningCount={warnings.length}
+        onUndo={removal?.after === draft ? () => onChange(removal.before) : undefined}
       />
     </>
   );
@@ -226,50 +233,4 @@ function Problems({ problems }: { readonly problems: readonly DraftProblem[] }) 
       {t.say(text)}
     </p>
   ));
-}
-
-/** Whether the contract is kept, and the ways on: the contract has the last word, in its own. */
-function Footer({
-  name,
-  content,
-  broken,
-  count,
-  warningCount,
-}: {
-  readonly name: string;
-  readonly content: string;
-  readonly broken: readonly FileProblem[];
-  readonly count: number;
-  readonly warningCount: number;
-}) {
-  const t = useText();
-  const session = useSession();
-  const isUnsaved = useStore(draftStore, (state) => state.isUnsaved);
-  const isSound = count === 0 && broken.length === 0;
-  const verdict =
-    warningCount > 0
-      ? t('maker.warnings.count', { n: warningCount })
-      : t('maker.sound', { address: `?lesson=${name}` });
-  return (
-    <div className={css.foot}>
-      {!isUnsaved && <StorageNote />}
-      {isUnsaved && (
-        <p className={css.problem} role="alert">
-          {t('maker.unsaved')}
-        </p>
-      )}
-      {count === 0 && broken.length > 0 && <p className={css.problem}>{t('maker.broken.help')}</p>}
-      <Button look="primary" disabled={!isSound} onClick={() => void openLessonFile(session, name, content)}>
-        {t('maker.try')}
-      </Button>
-      <Button onClick={() => saveFile(name, content)}>{t('maker.save')}</Button>
-      <span role="status">
-        {isSound
-          ? verdict
-          : count > 0
-            ? t('maker.problems', { n: count })
-            : broken.map(({ line, text }) => t('maker.broken', { line, text })).join(' · ')}
-      </span>
-    </div>
-  );
 }

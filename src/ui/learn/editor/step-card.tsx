@@ -11,9 +11,9 @@ import type { StepSuggestions } from './draft-of-run.ts';
 import {
   withQuestionFields,
   draftTextsOf,
+  isRemovable,
   withWaitCondition,
   withOptionalText,
-  withoutStep,
   withQuestion,
   withStepText,
   withStep,
@@ -32,6 +32,7 @@ interface Props {
   readonly forms: readonly RelatedForm[];
   readonly problems: readonly DraftProblem[];
   readonly onChange: (draft: LessonDraft) => void;
+  readonly onRemove: () => void;
 }
 
 const NO_WORDS: StepCaption = { what: '', why: '' };
@@ -60,17 +61,7 @@ export function StepCard(props: Props) {
           {t(kind === 'end' ? 'maker.addCheck' : 'maker.addAsk')}
         </Button>
       )}
-      <div className={css.head}>
-        <strong>
-          {at + 1} · {t(kind === 'try' ? 'maker.task' : `maker.${kind}`)}
-        </strong>
-        {asks && (
-          <Button look="quiet" size="small" onClick={() => onChange(withoutStep(draft, at))}>
-            <Trash2 size={14} strokeWidth={1.75} aria-hidden />
-            {t('maker.remove')}
-          </Button>
-        )}
-      </div>
+      <StepHead {...props} />
       <StepAction step={step} />
       {asks ? (
         <StepQuestion {...props} step={step} />
@@ -115,6 +106,24 @@ export function StepCard(props: Props) {
         </p>
       ))}
     </li>
+  );
+}
+
+function StepHead({ draft, at, onRemove }: Props) {
+  const t = useText();
+  const kind = draftStepKind(draft.plan.steps[at] as DraftStep);
+  return (
+    <div className={css.head}>
+      <strong>
+        {at + 1} · {t(kind === 'try' ? 'maker.task' : `maker.${kind}`)}
+      </strong>
+      {isRemovable(draft, at) && (
+        <Button look="quiet" size="small" onClick={onRemove}>
+          <Trash2 size={14} strokeWidth={1.75} aria-hidden />
+          {t(kind === 'say' ? 'maker.remove.step' : 'maker.remove')}
+        </Button>
+      )}
+    </div>
   );
 }
 

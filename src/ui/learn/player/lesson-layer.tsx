@@ -11,11 +11,12 @@ import { setResumableLesson, useLeftLesson } from '../../lesson-state/lesson-bra
 import { lessonLabel } from '../../lesson-state/lesson-label.ts';
 import { asLessonStep } from '../../narration/story-step.ts';
 import { useAtPlayhead, useSession, useSessionState, useStoryStep } from '../../session/hooks.ts';
-import { goTo, updatePlace } from '../../session/places/navigator.ts';
+import { updatePlace } from '../../session/places/navigator.ts';
 import { SubjectHighlight } from '../../widgets/subjects/subject-highlight.tsx';
 import { type DialRuns, useDialRuns } from '../dial/use-dial-runs.ts';
 import { DetourExit } from './detour-exit.tsx';
 import { FillInCallout } from './fill-in-callout.tsx';
+import { LessonExit } from './lesson-exit.tsx';
 import { ManifestControls } from './manifest-controls.tsx';
 import { Recap } from './recap.tsx';
 import { Closing } from './closing.tsx';
@@ -115,12 +116,7 @@ function RunningLesson({ played }: { readonly played: LessonPlayer }) {
   return (
     <div ref={layer} className={css.layer} data-lesson-id={lesson.id} data-step={moment?.step.text}>
       <LessonTitle title={lessonLabel(t, lesson.id, lesson.texts[t.locale].title)} />
-      <LessonExitSlot>
-        <button type="button" onClick={() => void goTo(session, { kind: 'learn' })}>
-          <X size={16} strokeWidth={1.75} aria-hidden />
-          {t('lessons.leave')}
-        </button>
-      </LessonExitSlot>
+      <LessonExit id={lesson.id} />
       <StepCommand played={played} />
       {moment !== undefined && !isReplaying && (captioned ?? step) === step && (
         <Fragment key={moment.step.text}>

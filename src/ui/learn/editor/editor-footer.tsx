@@ -1,0 +1,73 @@
+import type { MouseEvent } from 'react';
+import { useStore } from 'zustand';
+import type { FileProblem } from '../../../base/schema/file-problem.ts';
+import { Button } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { saveFile } from '../../kit/save-file.ts';
+import { customLessonId } from '../../lesson-state/custom-lessons.ts';
+import { previewedLesson } from '../../lesson-state/previewed-lesson.ts';
+import { useSession } from '../../session/hooks.ts';
+import { StorageNote } from '../../widgets/storage-notice/storage-note.tsx';
+import { draftStore } from './draft-storage.ts';
+import css from './lesson-editor.module.css';
+import { openLessonFile } from './open-lesson.ts';
+
+interface Props {
+  readonly name: string;
+  readonly content: string;
+  /** What the file's reader refuses. */
+  readonly broken: readonly FileProblem[];
+  /** The number of problems that are shown beside their fields. */
+  readonly count: number;
+  readonly warningCount: number;
+  /** Set while the last change was the removal of a step. */
+  readonly onUndo: (() => void) | undefined;
+}
+
+function showFirstProblem({ currentTarget }: MouseEvent): void {
+  const editor = currentTarget.closest(`.${css.lessonEditor}`);
+  editor?.querySelector(`.${css.problem}`)?.scrollIntoView({ block: 'center' });
+}
+
+/** Says whether the draft is a valid lesson, and previews or saves it. */
+export function EditorFooter({ name, content, broken, count, warningCount, onUndo }: Props) {
+  const t = useText();
+  const session = useSession();
+  const isUnsaved = useStore(draftStore, (state) => state.isUnsaved);
+  const isSound = count === 0 && broken.length === 0;
+  const verdict =
+    warningCount > 0
+      ? t('maker.warnings.count', { n: warningCount })
+      : t('maker.sound', { address: `?lesson=${name}` });
+  const preview = () => {
+    previewedLesson.setState(customLessonId(name));
+    void openLessonFile(session, name, content);
+  };
+  return (
+    <div className={css.foot}>
+      {!isUnsaved && <StorageNote />}
+      {isUnsaved && (
+        <p className={css.problem} role="alert">
+          {t('maker.unsaved')}
+        </p>
+      )}
+      {count === 0 && broken.length > 0 && <p className={css.problem}>{t('maker.broken.help')}</p>}
+      <Button look="primary" disabled={!isSound} onClick={preview}>
+        {t('maker.try')}
+      </Button>
+      <Button onClick={() => saveFile(name, content)}>{t('maker.save')}</Button>
+      {onUndo && <Button onClick={onUndo}>{t('maker.remove.undo')}</Button>}
+      <span role="status">
+        {isSound ? (
+          verdict
+        ) : count > 0 ? (
+          <button type="button" className={css.toProblem} onClick={showFirstProblem}>
+            {t('maker.problems', { n: count })}
+          </button>
+        ) : (
+          broken.map(({ line, text }) => t('maker.broken', { line, text })).join(' · ')
+        )}
+      </span>
+    </div>
+  );
+}
