@@ -1,6 +1,7 @@
 import { lazy, Suspense } from 'react';
 import { useSessionState } from '../ui/session/hooks.ts';
 import type { SessionState } from '../ui/session/state.ts';
+import { TypeAhead } from './type-ahead.ts';
 
 // The first picture needs none of them: each comes when it is asked for.
 const Palette = lazy(async () => ({ default: (await import('./palette/palette.tsx')).Palette }));
@@ -71,7 +72,7 @@ export function Sheets() {
   if (overlay === null) return null;
   const Sheet = sheets[overlay];
   return (
-    <Suspense fallback={null}>
+    <Suspense fallback={overlay === 'palette' && <TypeAhead />}>
       <Sheet />
     </Suspense>
   );

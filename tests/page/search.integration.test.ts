@@ -1,9 +1,24 @@
 import { expect, test } from 'vitest';
 import type { TestPage } from './driver/test-page.ts';
 import { openPaused } from './support/paused.ts';
-import { advanceBy } from './support/time.ts';
+import { actionCount, advanceBy } from './support/time.ts';
 
 const searchOf = (page: TestPage) => page.getByRole('dialog', { name: 'Search and run' });
+
+test('what is typed while the search loads goes into it, and not into the terminal', async () => {
+  const page = await openPaused();
+  page.profile.chunkWaits = (name) => name === 'palette';
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('kubelet\n');
+  page.profile.chunkGate.release();
+  await expect(searchOf(page).getByRole('combobox')).toHaveValue('kubelet');
+  expect(actionCount(page)).toBe(0);
+  await page.keyboard.type(' logs');
+  await expect(searchOf(page).getByRole('combobox')).toHaveValue('kubelet logs');
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Control+k');
+  await expect(searchOf(page).getByRole('combobox')).toHaveValue('');
+});
 
 test('the search says when nothing matches, previews a kubectl command and injects a fault', async () => {
   const page = await openPaused();

@@ -1,12 +1,13 @@
 import '../../ui/search/texts.ts';
 import { Command } from 'cmdk';
-import { useMemo, useRef, useState } from 'react';
+import { type FocusEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { Button } from '../../ui/kit/button.tsx';
 import { useText } from '../../ui/kit/i18n.ts';
 import { Sheet } from '../../ui/kit/sheet.tsx';
 import { useSession, useSessionState } from '../../ui/session/hooks.ts';
 import { CommandFold } from '../../ui/widgets/kubectl/command-button.tsx';
 import { useFirstPodCommand } from '../../ui/widgets/kubectl/first-pod-button.tsx';
+import { forgetTypedAhead, typedAhead } from '../type-ahead.ts';
 import { type Entry, entryKey } from './entry.ts';
 import { EntryRow } from './entry-row.tsx';
 import { problemEntry } from './object-search.ts';
@@ -33,9 +34,15 @@ export function Palette() {
   );
 }
 
+/** The dialog selects the text of the field that it focuses, so the next key would replace what was typed ahead. */
+function moveCaretToEnd({ currentTarget: input }: FocusEvent<HTMLInputElement>): void {
+  queueMicrotask(() => input.setSelectionRange(input.value.length, input.value.length));
+}
+
 function PaletteBody() {
   const t = useText();
-  const [text, setText] = useState('');
+  const [text, setText] = useState(typedAhead);
+  useEffect(forgetTypedAhead, []);
   const [chosenKey, setChosenKey] = useState('');
   const input = useRef<HTMLInputElement>(null);
   const query = text.trim();
@@ -81,6 +88,7 @@ function PaletteBody() {
           placeholder={t('search.hint')}
           value={text}
           onValueChange={type}
+          onFocus={moveCaretToEnd}
         />
         <div role="status">
           {results?.answers.length === 0 && (
