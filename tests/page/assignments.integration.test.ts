@@ -131,6 +131,10 @@ test('a teacher makes a lab in the Playground, and it is solved with kubectl edi
   await expect(terminalOf(page)).toContainText('deployment.apps/web edited');
   await button(page, 'Submit task').click();
   await expect(page.locator('[data-verdict]')).toContainText('Passed');
+
+  await button(page, 'Back to editing').click();
+  await expect(field(page, 'Title')).toHaveValue('No <b>Pods</b>');
+  await expect(page.getByRole('checkbox', { name: 'Deployment `web` is ready' })).toBeChecked();
 });
 
 test('an assignment that is being written survives a reload', async () => {

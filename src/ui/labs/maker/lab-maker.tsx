@@ -6,7 +6,10 @@ import { Sheet } from '../../kit/sheet.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { isClusterPending } from '../../session/state.ts';
 import { openLabFile } from '../player/open-lab-file.ts';
+import { runKeyOf } from '../state/run.ts';
 import { StorageWarning, useStorageFailure } from '../state/storage-warning.tsx';
+import { labsStore } from '../state/store.ts';
+import { triedRunKey } from '../state/tried-run.ts';
 import { StorageNote } from '../../widgets/storage-notice/storage-note.tsx';
 import { CheckList, type OfferedCheck } from './check-list.tsx';
 import { changeDraft, DRAFT_KEY, savedDraft, useDraft } from './draft-store.ts';
@@ -130,9 +133,11 @@ function Maker({ recording: { world, steps, endUs } }: { readonly recording: Rec
     locale: t.locale,
     texts: choices.texts,
   };
-  const tryLab = (name: string, content: string) => {
+  const tryLab = async (name: string, content: string) => {
     session.set({ overlay: null });
-    void openLabFile(session, new File([content], name));
+    await openLabFile(session, new File([content], name));
+    const { run } = labsStore.getState();
+    triedRunKey.setState(run && runKeyOf(run));
   };
   return (
     <div className={css.maker}>
@@ -156,7 +161,7 @@ function Maker({ recording: { world, steps, endUs } }: { readonly recording: Rec
       </section>
       <div className={css.bottom}>
         {isUnsaved ? <StorageWarning prefixes={[DRAFT_KEY]} /> : <StorageNote />}
-        <MakerFooter draft={draft} onTry={tryLab} />
+        <MakerFooter draft={draft} onTry={(name, content) => void tryLab(name, content)} />
       </div>
     </div>
   );

@@ -1,5 +1,6 @@
-import { LogOut, Timer } from 'lucide-react';
+import { LogOut, Timer, Undo2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
 import { Button } from '../../kit/button.tsx';
 import { FileButton } from '../../kit/file-button.tsx';
 import { useText } from '../../kit/i18n.ts';
@@ -9,11 +10,14 @@ import { SectionMenu } from '../../panels/top-bar/more-menu.tsx';
 import { LanguageMenu, ManualButton, ModeSwitch, SettingsButton } from '../../panels/top-bar/top-bar.tsx';
 import bar from '../../panels/top-bar/top-bar.module.css';
 import { useSession } from '../../session/hooks.ts';
+import { goTo } from '../../session/places/navigator.ts';
 import { runTitleOf } from '../index/mock-exam.ts';
 import { openLabsPage } from '../state/actions.ts';
+import { runKeyOf } from '../state/run.ts';
 import { RUN_KEY_PREFIX } from '../state/saved-runs.ts';
 import { useStorageFailure } from '../state/storage-warning.tsx';
 import { currentTask, isRunFinished, useLabs } from '../state/store.ts';
+import { triedRunKey } from '../state/tried-run.ts';
 import { ConfirmDialog } from './dialogs.tsx';
 import { formatTime } from './format-time.ts';
 import css from './player.module.css';
@@ -69,6 +73,9 @@ function LeaveButton({ isTimed }: { readonly isTimed: boolean }) {
     if (review !== null) return t('lab.review.leave');
     return t(page !== 'run' ? 'lab.all' : run?.mockExam === undefined ? 'lab.leave' : 'lab.mock.leave');
   });
+  const triedKey = useStore(triedRunKey);
+  const isTryOut = useLabs(({ page, run }) => page === 'run' && run !== null && runKeyOf(run) === triedKey);
+  if (isTryOut) return <BackToMaker />;
   return (
     <>
       <Button
@@ -88,6 +95,19 @@ function LeaveButton({ isTimed }: { readonly isTimed: boolean }) {
         />
       )}
     </>
+  );
+}
+
+function BackToMaker() {
+  const t = useText();
+  const session = useSession();
+  const goBack = async () => {
+    if (await goTo(session, { kind: 'playground' })) session.page.set({ overlay: 'lab-maker' });
+  };
+  return (
+    <Button look="quiet" icon={Undo2} aria-label={t('lab.backToMaker')} onClick={() => void goBack()}>
+      <span className={css.wideOnly}>{t('lab.backToMaker')}</span>
+    </Button>
   );
 }
 
