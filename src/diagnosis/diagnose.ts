@@ -3,6 +3,7 @@ import { memoizeByIdentity } from '../base/collections/memo.ts';
 import { resourceOfKey } from '../kube/relations/object-index.ts';
 import { causeIdOf } from './cause-id.ts';
 import type { Chain, Link } from './chain.ts';
+import { withExplicitNamespaces } from './context-namespace.ts';
 import { withLiveValues } from './evidence/live-values.ts';
 import { nextCommandOf } from './evidence/next-command.ts';
 import { podOf, withEvidence } from './evidence/with-evidence.ts';
@@ -119,7 +120,8 @@ const causesIn = perSnapshot((snapshot) =>
 
 function withEnding(path: Path, snapshot: DiagnosedSnapshot): Path {
   const nextCommand = path.rootCause.isUnknown ? nextCommandOf(path.links, snapshot) : undefined;
-  return { ...withEvidence(path, snapshot), ...(nextCommand !== undefined && { nextCommand }) };
+  const ended = { ...withEvidence(path, snapshot), ...(nextCommand !== undefined && { nextCommand }) };
+  return withExplicitNamespaces(ended, snapshot);
 }
 
 function withLazyFixes({ searchFixes, ...chain }: Chain & Path): Chain {

@@ -8,7 +8,7 @@ import type { Event } from '../kube/types/event.ts';
 import type { Pod } from '../kube/types/pod.ts';
 import type { Action } from '../protocol/action.ts';
 import type { Evidence } from './chain.ts';
-import { perSnapshot, type Snapshot } from './snapshot.ts';
+import { contextNamespaceIn, perSnapshot, type Snapshot } from './snapshot.ts';
 
 /** Enough to name an object, which need not exist. */
 export interface Named {
@@ -39,16 +39,20 @@ export function namespaceFlag(namespace: string | undefined): string {
 export const namespaceIn = ({ line }: { readonly line: string }): string | undefined =>
   /\s(?:-n|--namespace)[= ]+(\S+)/.exec(line)?.[1];
 
+/** The namespace in which a typed command works. */
+export const namespaceOfCommand = (command: { readonly line: string }, snapshot: Snapshot): string =>
+  namespaceIn(command) ?? (contextNamespaceIn(snapshot) || 'default');
+
 /** An ordinal, or generated characters, which have no vowels. */
 const REPLICA_SUFFIX = /(?:-[^\Waeiou]{6,10})?-[^\Waeiou]{5}$|-\d+$/;
 
 /** The Pod that a `kubectl exec` names. `deploy/shop` names `shop-…`. */
 export function podNamedIn(
   command: { readonly line: string },
-  { objects }: Snapshot,
+  snapshot: Snapshot,
 ): KeyedObject<Pod> | undefined {
   const words = (command.line.split(' -- ')[0] ?? '').split(/[\s/]+/);
-  const pods = objects.list<Pod>('pods', namespaceIn(command) ?? 'default');
+  const pods = snapshot.objects.list<Pod>('pods', namespaceOfCommand(command, snapshot));
   return (
     pods.find((one) => words.includes(nameOf(one))) ??
     pods.find(
@@ -57,6 +61,15 @@ export function podNamedIn(
     )
   );
 }
+
+/** The container that a `kubectl exec` runs in. */
+export const containerNamedIn = (
+  { line }: { readonly line: string },
+  { metadata, spec }: Pod,
+): string | undefined =>
+  /\s(?:-c|--container)[= ](\S+)/.exec(line.split(' -- ')[0] ?? '')?.[1] ??
+  metadata.annotations?.['kubectl.kubernetes.io/default-container'] ??
+  spec.containers[0]?.name;
 
 const SHORT_NAMES: Readonly<Record<string, string>> = lookupTable({
   PersistentVolumeClaim: 'pvc',

@@ -123,6 +123,12 @@ export function appliedManifestsIn({ trace }: Snapshot): AppliedManifests {
   return (detail?.kind === 'kubectl' && detail.manifests) || { sources: {}, refusals: [] };
 }
 
+/** Set if a command without `-n` may not mean the default namespace. */
+export function contextNamespaceIn({ trace }: Snapshot): string | undefined {
+  const detail = trace?.viewStateOf('kubectl')?.detail;
+  return detail?.kind === 'kubectl' ? detail.contextNamespace : undefined;
+}
+
 const FORGET_IN_US = 15 * 60 * 1_000_000;
 
 /** A one-off failure stops being a symptom once the user has moved on: a command was typed long after it. */

@@ -1,4 +1,5 @@
 /** Runs what the user does on the canvas like a typed command. */
+import { withDefaultNamespace } from '../../kube/cli/default-namespace.ts';
 import type { Action } from '../../protocol/action.ts';
 import { runningPrompt } from '../trace/terminal-commands.ts';
 import { isOpenOnCanvas } from './canvas.ts';
@@ -17,16 +18,13 @@ export const offersGestures = (state: SessionState): boolean =>
   state.overlay !== 'lesson-maker' &&
   (permits(state, 'gestures') || state.presenting !== null);
 
-/** Gestures leave out `-n default`, which is only right until the user sets another namespace. Their files name it. */
 export function withNamespace({ wholeTrace, playhead }: Session, gesture: Gesture): Gesture {
   const { action } = gesture;
   const detail = wholeTrace.viewStateAt('kubectl', playhead.us)?.detail;
   if (action.kind !== 'kubectl' || detail?.kind !== 'kubectl' || detail.contextNamespace === undefined)
     return gesture;
-  const commands = action.line
-    .split(/ && (?=kubectl )/)
-    .map((one) => (/^(?:docker|minikube) | -[nf] /.test(one) ? one : `${one} -n default`));
-  return { ...gesture, action: { ...action, line: commands.join(' && ') } };
+  const line = withDefaultNamespace(action.line, detail.contextNamespace);
+  return { ...gesture, action: { ...action, line } };
 }
 
 /** Gestures run in order, because each must see which terminal the previous one has taken. */

@@ -143,3 +143,45 @@ test.each([
   const chains = chainsAfter(`kubectl exec tool -- sh -c 'echo ${output}; exit 3'`);
   expect(formatChains(chains)).toContain(`Error: ${error}`);
 });
+
+test('a host that only begins with the name of a Service is not taken for that Service', () => {
+  expect(causesAfter('curl http://web.default.svc:8080').join()).toContain('only Pods can resolve');
+  expect(causesAfter('curl http://web.test').join()).toContain('Cause unknown');
+});
+
+test('a missing program is blamed on the image of the chosen container alone', () => {
+  const cluster = base.fork();
+  const containers = [
+    { name: 'server', image: 'nginx:1.27' },
+    { name: 'helper', image: 'busybox:1.36', command: ['sleep', '900'] },
+  ];
+  cluster.apply([object('v1', 'Pod', { spec: { containers } })]);
+  cluster.wait(15);
+  cluster.type('kubectl exec sample -c helper -- bash');
+  expect(formatChains(diagnose(cluster.snapshot()))).toContain('The image (`busybox:1.36`) has no `bash`');
+});
+
+function inDevContext(): TestCluster {
+  const cluster = base.fork();
+  cluster.type('kubectl config set-context --current --namespace=dev');
+  return cluster;
+}
+
+test("a command without -n is explained in the context's namespace, and is repeated as it was typed", () => {
+  const cluster = inDevContext();
+  cluster.type('kubectl logs tool');
+  const [chain] = diagnose(cluster.snapshot());
+  expect(chain?.rootCause.conflict).toEqual({ kind: 'namespace', has: 'dev', wants: 'default' });
+  expect(chain?.links[0]?.command).toBe('kubectl logs tool');
+});
+
+test("a chain's commands and fix reach the default namespace from another context", () => {
+  const cluster = inDevContext();
+  cluster.type('kubectl set selector service web app=wbe -n default');
+  cluster.wait(5);
+  const chain = diagnose(cluster.snapshot())[0] as Chain;
+  expect(chain.links[0]?.command).toBe('kubectl describe service web -n default');
+  for (const action of chain.fix?.actions ?? []) cluster.act(action);
+  cluster.wait(5);
+  expect(diagnose(cluster.snapshot())).toEqual([]);
+});

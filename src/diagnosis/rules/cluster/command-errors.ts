@@ -4,7 +4,15 @@ import type { Service } from '../../../kube/types/service.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Conflict } from '../../chain.ts';
 import { causeAt, excerpt, linkAt } from '../../findings.ts';
-import { codeList, nameOf, namespaceIn, namespaceOf, podNamedIn, titleOf } from '../../objects.ts';
+import {
+  codeList,
+  containerNamedIn,
+  nameOf,
+  namespaceOf,
+  namespaceOfCommand,
+  podNamedIn,
+  titleOf,
+} from '../../objects.ts';
 import { adviceFor } from '../../refusals/advice.ts';
 import { isExplainedByRefusal } from '../../refusals/refusal-rule.ts';
 import { servingPortsOf } from '../../relations.ts';
@@ -25,8 +33,9 @@ const NAMED_LIKE_PODS = ['deployments.apps', 'statefulsets.apps', 'daemonsets.ap
 const KIND_SUFFIX = /-(?:pod|deploy(?:ment)?|svc|service|config(?:map)?|cm|secret|pvc?|job|ingress)$/;
 
 /** An object that is simply gone, or a typo, needs no diagnosis. */
-const explainNotFound: Explain = ([resource = '', name = ''], command, { objects }) => {
-  const own = namespaceIn(command) ?? 'default';
+const explainNotFound: Explain = ([resource = '', name = ''], command, snapshot) => {
+  const { objects } = snapshot;
+  const own = namespaceOfCommand(command, snapshot);
   if (resource === 'namespaces')
     return /\b(?:apply|create|run)\b/.test(command.line) ? text('advice.no-namespace', { name }) : undefined;
   if (objects.list(resource, own).some((one) => nameOf(one) === name)) return undefined;
@@ -53,13 +62,12 @@ const explainNotFound: Explain = ([resource = '', name = ''], command, { objects
 };
 
 const explainMissingProgram: Explain = ([program = ''], command, snapshot) => {
-  const pod = podNamedIn(command, snapshot);
-  const images = codeList(pod?.object.spec.containers.map(({ image = '' }) => image) ?? []);
   if (program.includes(' ')) return text('cause.exec-one-word', { program: excerpt(program) });
-  return (
-    pod &&
-    text(program.endsWith('bash') ? 'cause.exec-no-bash' : 'cause.exec-no-program', { program, images })
-  );
+  const pod = podNamedIn(command, snapshot)?.object;
+  const image = pod?.spec.containers.find(({ name }) => name === containerNamedIn(command, pod))?.image;
+  if (image === undefined) return undefined;
+  const params = { program, images: codeList([image]) };
+  return text(program.endsWith('bash') ? 'cause.exec-no-bash' : 'cause.exec-no-program', params);
 };
 
 function missingPortOf(service: Service, port: string): Explanation | undefined {
@@ -71,8 +79,8 @@ function missingPortOf(service: Service, port: string): Explanation | undefined 
   };
 }
 
-const explainServicePort: Explain = ([name = '', port = ''], command, { objects }) => {
-  const service = objects.get<Service>(`services/${namespaceIn(command) ?? 'default'}/${name}`);
+const explainServicePort: Explain = ([name = '', port = ''], command, snapshot) => {
+  const service = snapshot.objects.get<Service>(`services/${namespaceOfCommand(command, snapshot)}/${name}`);
   return service && missingPortOf(service, port);
 };
 
@@ -97,7 +105,9 @@ const explainNodeRequest: Explain = ([address, port = ''], { calls }, snapshot) 
 /** Only the terminal's own curl: inside a Pod, the name would have resolved. */
 const explainHost: Explain = ([host = ''], { line }, { objects }) => {
   if (/\b(?:kubectl|ssh)\b/.test(line)) return undefined;
-  const service = objects.list('services').find((one) => nameOf(one) === host.split('.')[0]);
+  const service = objects
+    .list('services')
+    .find((one) => `${nameOf(one)}.${namespaceOf(one)}.svc.cluster.local.`.startsWith(`${host}.`));
   const ingress = objects
     .list('ingresses.networking.k8s.io')
     .find(({ object }) => JSON.stringify(object['spec']).includes(`"host":"${host}"`));
@@ -131,9 +141,10 @@ const explainProxyPort: Explain = ([address, port = ''], _command, snapshot) => 
   });
 };
 
-const explainExisting: Explain = ([resource = '', name = ''], command, { objects }) => {
+const explainExisting: Explain = ([resource = '', name = ''], command, snapshot) => {
+  const { objects } = snapshot;
   const object =
-    objects.get(`${resource}/${namespaceIn(command) ?? 'default'}/${name}`) ??
+    objects.get(`${resource}/${namespaceOfCommand(command, snapshot)}/${name}`) ??
     objects.get(`${resource}/${name}`);
   if (object === undefined) return undefined;
   const params = { object: titleOf(object) };

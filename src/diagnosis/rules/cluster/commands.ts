@@ -1,6 +1,6 @@
 /** Commands that hang or time out. They lead to the API server, or to the objects that they wait for. */
 import { excerpt, linkAt } from '../../findings.ts';
-import { namespaceIn } from '../../objects.ts';
+import { namespaceOfCommand } from '../../objects.ts';
 import { API_SERVER, faultKey, outagesOf } from '../../outages.ts';
 import type { Rule } from '../../rule.ts';
 import type { Snapshot, TerminalCommand } from '../../snapshot.ts';
@@ -18,9 +18,10 @@ function stalledCommands({ trace }: Snapshot): readonly TerminalCommand[] {
   });
 }
 
-function awaitedBy({ line, stdout }: TerminalCommand, { objects }: Snapshot): readonly string[] {
+function awaitedBy({ line, stdout }: TerminalCommand, snapshot: Snapshot): readonly string[] {
+  const { objects } = snapshot;
   const words = new Set([line, ...stdout].join(' ').split(/[\s/"]+/));
-  const namespace = namespaceIn({ line }) ?? 'default';
+  const namespace = namespaceOfCommand({ line }, snapshot);
   const candidates = /\b(delete|drain)\b/.test(line)
     ? objects.all.filter(({ object }) => object.metadata.deletionTimestamp)
     : /\b(wait|rollout status|run|attach)\b/.test(line)

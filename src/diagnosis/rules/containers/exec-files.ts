@@ -5,6 +5,7 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import type { RootCause } from '../../chain.ts';
 import { excerpt, linkAt } from '../../findings.ts';
 import {
+  containerNamedIn,
   controllerOf,
   nameOf,
   namespaceFlag,
@@ -107,9 +108,7 @@ export const execFileRule: Rule = {
     const command = missingCommands(snapshot).find((one) => one.key === key);
     const pod = command && podNamedIn(command, snapshot);
     if (command === undefined || pod === undefined) return undefined;
-    const name =
-      /\s(?:-c|--container)[= ](\S+)/.exec(command.line.split(' -- ')[0] ?? '')?.[1] ??
-      pod.object.spec.containers[0]?.name;
+    const name = containerNamedIn(command, pod.object);
     const container = containerCasesOf(podCaseOf(pod, snapshot)).find(({ spec }) => spec.name === name);
     const [explanation] = missedPathsOf(command).flatMap(
       (path) => (container && explainPath(container, path)) ?? [],

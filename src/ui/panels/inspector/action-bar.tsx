@@ -9,6 +9,7 @@ import {
   Terminal,
   Trash2,
 } from 'lucide-react';
+import { withDefaultNamespace } from '../../../kube/cli/default-namespace.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
@@ -26,6 +27,7 @@ import { editObject } from '../../widgets/terminal-input/kubectl-edit.ts';
 import css from './inspector.module.css';
 import { actionsFor, type ObjectAction } from './object-actions.ts';
 import own from './object.module.css';
+import { useContextNamespace } from './use-context-namespace.ts';
 
 const ICONS: Readonly<Record<ObjectAction['id'], LucideIcon>> = {
   restart: RotateCw,
@@ -47,11 +49,16 @@ function useCommands({ id, object }: ObjectProps) {
   const t = useText();
   const session = useSession();
   const hasMenu = usePermits('anyAction') && hasActions(id);
-  const actions = actionsFor(id, object, hasMenu).map((action) => ({
-    ...action,
-    title: t(`object.action.${action.id}`),
-    run: () => (action.id === 'edit' ? editObject(session, id) : void runInTerminal(session, action.line)),
-  }));
+  const contextNamespace = useContextNamespace();
+  const actions = actionsFor(id, object, hasMenu).map((action) => {
+    const line = withDefaultNamespace(action.line, contextNamespace);
+    return {
+      id: action.id,
+      line,
+      title: t(`object.action.${action.id}`),
+      run: () => (action.id === 'edit' ? editObject(session, id) : void runInTerminal(session, line)),
+    };
+  });
   return { hasMenu, actions };
 }
 

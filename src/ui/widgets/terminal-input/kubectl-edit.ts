@@ -10,10 +10,12 @@ import { permits } from '../../session/permissions.ts';
 import { closeEvidenceIfCovering, openPanel } from '../../session/open-terminal.ts';
 import { selectFile } from '../manifest/open-in-editor.ts';
 
+const NAMESPACE_FLAG = /(?:-n|--namespace)[ =](\S+)/;
+
 /** The key of the object that `kubectl edit TYPE NAME` or `TYPE/NAME` means; undefined for any other line. */
 export function editTargetKey(line: string): string | undefined {
-  const [, namespace = 'default'] = /(?:-n|--namespace)[ =](\S+)/.exec(line) ?? [];
-  const words = line.replace(/(?:-n|--namespace)[ =]\S+/, '').split(/\s+/);
+  const [, namespace = 'default'] = NAMESPACE_FLAG.exec(line) ?? [];
+  const words = line.replace(NAMESPACE_FLAG, '').split(/\s+/);
   if (words[0] !== 'kubectl' || words[1] !== 'edit') return undefined;
   const [type = '', name = ''] = words.slice(2).join('/').split('/');
   const resource = findResource(type);
@@ -24,7 +26,10 @@ export function editTargetKey(line: string): string | undefined {
 
 /** Opens the object that the line edits. Returns false if vi is to edit it instead, as it always does in a lab. */
 export function openEditTarget(session: Session, line: string): boolean {
-  const key = permits(session.state, 'manifestEdit') ? editTargetKey(line) : undefined;
+  // Only kubectl itself knows which of the contexts is current.
+  const isAmbiguous =
+    fileEditsOf(session).terminal?.contextNamespace !== undefined && !NAMESPACE_FLAG.test(line);
+  const key = permits(session.state, 'manifestEdit') && !isAmbiguous ? editTargetKey(line) : undefined;
   if (key === undefined || !session.trace.objectAt(key, session.playhead.us)?.object) return false;
   editObject(session, key);
   return true;

@@ -1,6 +1,7 @@
 import { type ReactNode, useLayoutEffect, useSyncExternalStore } from 'react';
 import type { Chain } from '../../../../diagnosis/chain.ts';
 import type { Note } from '../../../../diagnosis/notes/note.ts';
+import { withDefaultNamespace } from '../../../../kube/cli/default-namespace.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { type GlyphStatus, StatusShape } from '../../../kit/status-glyph.tsx';
 import { SegmentedControl } from '../../../kit/tabs.tsx';
@@ -12,6 +13,7 @@ import { selectionOfSubject } from '../../../widgets/diagnosis/open-diagnosis.ts
 import { chainId, useShownChain } from '../../../widgets/diagnosis/shown-chain.ts';
 import { useRelations } from '../../../widgets/objects/use-relations.ts';
 import { describeCommand } from '../object-actions.ts';
+import { useContextNamespace } from '../use-context-namespace.ts';
 import { PANEL_ID } from '../page-parts.tsx';
 import { ChainView } from './chain-view.tsx';
 import { CommandLine } from './command-line.tsx';
@@ -117,6 +119,7 @@ function ShownChain({
 function NoChain({ subject, notes, isObject, progress }: DiagnosisTabProps) {
   const t = useText();
   const related = useRelations();
+  const contextNamespace = useContextNamespace();
   const object = related.index.get(subject);
   const store = diagnosisStoreOf(useSession());
   const readIsLoaded = () => store.current() !== undefined;
@@ -137,7 +140,7 @@ function NoChain({ subject, notes, isObject, progress }: DiagnosisTabProps) {
   return (
     <>
       <Verdict glyph={waiting.code === 'object.waiting.unknown' ? 'unknown' : 'pending'} {...waiting} />
-      <CommandLine line={describeCommand(subject, object)} />
+      <CommandLine line={withDefaultNamespace(describeCommand(subject, object), contextNamespace)} />
     </>
   );
 }

@@ -1,6 +1,8 @@
 import { Info } from 'lucide-react';
 import type { Note } from '../../../../diagnosis/notes/note.ts';
+import { withDefaultNamespace } from '../../../../kube/cli/default-namespace.ts';
 import { useText } from '../../../kit/i18n.ts';
+import { useContextNamespace } from '../use-context-namespace.ts';
 import { CommandLine } from './command-line.tsx';
 import css from './diagnosis.module.css';
 import { Sentence } from './sentence.tsx';
@@ -14,6 +16,7 @@ interface NoteListProps {
 /** Doubts about something that has not failed. */
 export function NoteList({ notes, isOpen }: NoteListProps) {
   const t = useText();
+  const contextNamespace = useContextNamespace();
   if (notes.length === 0) return null;
   return (
     <details className={css.notes} open={isOpen}>
@@ -24,7 +27,7 @@ export function NoteList({ notes, isOpen }: NoteListProps) {
           <p>
             <Sentence text={note.text} />
           </p>
-          <CommandLine line={note.command} />
+          <CommandLine line={withDefaultNamespace(note.command, contextNamespace)} />
         </div>
       ))}
     </details>
