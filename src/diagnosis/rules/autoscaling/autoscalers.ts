@@ -2,10 +2,15 @@ import { lookupTable, ownValue } from '../../../base/lookup.ts';
 import { closestName } from '../../../base/edit-distance.ts';
 import type { Condition } from '../../../kube/json/value.ts';
 import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
+import { compareQuantities, parseQuantity } from '../../../kube/notation/quantity.ts';
 import { conditionOf } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { referencesOf } from '../../../kube/relations/references.ts';
-import type { HorizontalPodAutoscaler } from '../../../kube/types/autoscaling.ts';
+import type {
+  HorizontalPodAutoscaler,
+  MetricSourceName,
+  MetricTarget,
+} from '../../../kube/types/autoscaling.ts';
 import type { Deployment } from '../../../kube/types/workload.ts';
 import type { Link } from '../../chain.ts';
 import { after, causeAt, linkAt, linkTo, missingLink } from '../../findings.ts';
@@ -168,9 +173,30 @@ function foreignPodsFinding(
   };
 }
 
+type MetricStatus = Partial<Record<MetricSourceName, { readonly current?: MetricTarget }>>;
+
+const SOURCES = ['resource', 'containerResource', 'pods', 'object', 'external'] as const;
+const MEASURES = ['averageUtilization', 'averageValue', 'value'] as const;
+
+function isAboveTarget({ object }: Autoscaler): boolean {
+  const { currentMetrics } = (object['status'] ?? {}) as { currentMetrics?: readonly MetricStatus[] | null };
+  return (object.spec.metrics ?? []).some((metric, i) =>
+    SOURCES.some((source) =>
+      MEASURES.some((measure) => {
+        const target = metric[source]?.target?.[measure];
+        const current = currentMetrics?.[i]?.[source]?.current?.[measure];
+        if (target === undefined || current === undefined) return false;
+        return compareQuantities(parseQuantity(String(current)), parseQuantity(String(target))) > 0;
+      }),
+    ),
+  );
+}
+
 function atMaximum(hpa: Autoscaler, target: KeyedObject<Deployment>, snapshot: Snapshot): readonly Finding[] {
   const limited = hpaCondition(hpa, 'ScalingLimited');
   if (limited?.status !== 'True' || limited.reason !== 'TooManyReplicas') return [];
+  // The condition outlasts the load by the stabilization window.
+  if (!isAboveTarget(hpa)) return [];
   const params = {
     object: titleOf(hpa.object),
     field: 'spec.maxReplicas',

@@ -1,5 +1,5 @@
 import type { App } from '../../testing/app.ts';
-import { testBreakages } from '../../testing/breakage.ts';
+import { testBreakages, testNoProblems } from '../../testing/breakage.ts';
 
 function addAutoscaler({ manifests, object, word, replicas }: App, name: string, type = {}): void {
   const metrics = [
@@ -11,6 +11,17 @@ function addAutoscaler({ manifests, object, word, replicas }: App, name: string,
       spec: { scaleTargetRef, maxReplicas: replicas, metrics },
     }),
   );
+}
+
+function overload(app: App): void {
+  const busy = {
+    name: 'busy',
+    image: 'polinux/stress',
+    command: ['stress', '--cpu', '1'],
+    resources: { requests: { cpu: '100m' } },
+  };
+  app.podSpec['containers'] = [app.container, busy];
+  addAutoscaler(app, app.name);
 }
 
 testBreakages([
@@ -39,16 +50,7 @@ testBreakages([
   {
     name: 'an autoscaler at its maximum',
     preset: 'standard+metrics',
-    before: (app) => {
-      const busy = {
-        name: 'busy',
-        image: 'polinux/stress',
-        command: ['stress', '--cpu', '1'],
-        resources: { requests: { cpu: '100m' } },
-      };
-      app.podSpec['containers'] = [app.container, busy];
-      addAutoscaler(app, app.name);
-    },
+    before: overload,
     waitInSeconds: 120,
     names: ({ word }) => [word, 'spec.maxReplicas'],
   },
@@ -84,4 +86,19 @@ testBreakages([
     names: () => [`scaleTargetRef.${field}`, `\`${value}\``, `Use \`${expected}\``],
     healsInSeconds: 20,
   })),
+]);
+
+testNoProblems([
+  {
+    name: 'an autoscaler that only its stabilization window keeps at the maximum',
+    preset: 'standard+metrics',
+    before: overload,
+    after: ({ word, namespace }, { type, wait }) => {
+      wait(100);
+      const patch = [
+        { op: 'replace', path: '/spec/metrics/0/resource/target/averageUtilization', value: 5000 },
+      ];
+      type(`kubectl patch hpa ${word} -n ${namespace} --type=json -p '${JSON.stringify(patch)}'`);
+    },
+  },
 ]);

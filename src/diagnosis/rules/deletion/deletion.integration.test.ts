@@ -70,7 +70,7 @@ testBreakages([
       manifests.push(object('policy/v1', 'PodDisruptionBudget', word, { spec }));
     },
     after: (_, { type }) => type('kubectl drain node-1 --ignore-daemonsets'),
-    names: ({ word }) => ['PodDisruptionBudget', word, 'spec.minAvailable'],
+    names: ({ word }) => ['PodDisruptionBudget', word, 'spec.minAvailable', 'add replicas'],
     healsInSeconds: 30,
   },
   {
@@ -82,5 +82,15 @@ testBreakages([
     after: (_, { type }) => type('kubectl drain node-1'),
     names: ({ name }) => [name, 'node-1', '--delete-emptydir-data'],
     healsInSeconds: 30,
+  },
+  {
+    name: 'a budget that no number of replicas would satisfy',
+    before: ({ manifests, object, word, labels, deployment }) => {
+      deployment.spec['replicas'] = 3;
+      const spec = { maxUnavailable: 0, selector: { matchLabels: labels } };
+      manifests.push(object('policy/v1', 'PodDisruptionBudget', word, { spec }));
+    },
+    after: (_, { type }) => type('kubectl drain node-1 --ignore-daemonsets'),
+    names: () => ['spec.maxUnavailable', 'Relax the budget.'],
   },
 ]);

@@ -29,7 +29,14 @@ function blockedBy(
   // The budget would allow an eviction if all its Pods were healthy.
   if (required < expectedPods) return { links, next: covered.map(({ key }) => key) };
   const field = spec.minAvailable === undefined ? 'maxUnavailable' : 'minAvailable';
-  const params = { object: title, field: `spec.${field}`, value: spec[field] ?? 0, count: expectedPods };
+  const params = {
+    object: title,
+    field: `spec.${field}`,
+    value: spec[field] ?? 0,
+    count: expectedPods,
+    // These two allow no eviction with any number of replicas.
+    isAbsolute: Number(field === 'maxUnavailable' || spec.minAvailable === '100%'),
+  };
   const patch = jsonPatch(budget.object, [
     { op: 'remove', path: `/spec/${field}` },
     { op: 'add', path: '/spec/maxUnavailable', value: 1 },

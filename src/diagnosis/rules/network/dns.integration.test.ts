@@ -119,7 +119,7 @@ testBreakages([
   withClient(
     'a workload that has no Service',
     (app) => app.manifests.splice(app.manifests.indexOf(app.service), 1),
-    () => ['Deployment', 'kubectl expose'],
+    () => ['Deployment', 'Create one that selects its Pods'],
   ),
   withClient(
     'a full name in a namespace that does not exist',
@@ -136,5 +136,14 @@ testBreakages([
       ({ name, namespace }) => [`Use \`${name}.${namespace}.svc.cluster.local\``],
       { after: get(({ name, namespace }) => `${name}.${suffix.replace('NAMESPACE', namespace)}`) },
     ),
+  ),
+  withClient(
+    'StatefulSet whose serviceName is not its Service, which has a cluster IP',
+    (app) => {
+      app.deployment['kind'] = 'StatefulSet';
+      app.deployment.spec['serviceName'] = app.word;
+    },
+    ({ word }) => ['spec.serviceName', word],
+    { after: get(({ name }) => `${name}-0.${name}`) },
   ),
 ]);

@@ -208,22 +208,25 @@ function recordFindings(
   snapshot: Snapshot,
 ): readonly Finding[] {
   const { key, object } = service;
-  const { clusterIP = '', type, externalName = '' } = object.spec;
-  const params = { service: titleOf(object), hostname: hostname ?? '', clusterIP, externalName };
-  const fault = (code: 'dns.not-headless' | 'dns.external-name', field: string, value: string) => [
-    {
-      links: [linkAt(key, text(code, params), kubectl('describe', object))],
-      rootCause: { subject: key, field, value, text: text(`${code}.cause`, params) },
-    },
-  ];
+  const { clusterIP, type, externalName = '' } = object.spec;
   if (type === 'ExternalName') {
     const [name = '', namespace = ''] = externalName.split('.');
-    return serviceAt(namespace, name, snapshot) && externalName.includes(`.svc.${DOMAIN}`)
-      ? []
-      : fault('dns.external-name', 'spec.externalName', externalName);
+    if (serviceAt(namespace, name, snapshot) && externalName.includes(`.svc.${DOMAIN}`)) return [];
+    const params = {
+      service: titleOf(object),
+      externalName,
+      field: 'spec.externalName',
+      value: externalName,
+    };
+    return [
+      {
+        links: [linkTo(service, text('dns.external-name', params))],
+        rootCause: causeAt(key, text('dns.external-name.cause', params)),
+      },
+    ];
   }
-  if (clusterIP !== 'None')
-    return hostname === undefined ? [] : fault('dns.not-headless', 'spec.clusterIP', clusterIP);
+  // CoreDNS answers for an endpoint's hostname under any Service, headless or not.
+  if (clusterIP !== 'None' && hostname === undefined) return [];
   const empty = endpointsFinding(service, snapshot, true);
   if (empty !== undefined) return [empty];
   if (hostname === undefined || readyEndpointsOf(service, snapshot).some((one) => one.hostname === hostname))
@@ -231,7 +234,7 @@ function recordFindings(
   return hostnameFindings(service, hostname, snapshot);
 }
 
-/** A headless Service has ready endpoints, but none with this hostname. */
+/** A Service has ready endpoints, but none with this hostname. */
 function hostnameFindings(service: KeyedService, hostname: string, snapshot: Snapshot): readonly Finding[] {
   const params = { service: titleOf(service.object), hostname };
   const podKey = `pods/${namespaceOf(service)}/${hostname}`;
