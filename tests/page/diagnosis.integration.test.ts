@@ -4,7 +4,7 @@ import type { TestPage } from './driver/test-page.ts';
 import { openTab } from './support/controls.ts';
 import { editorText } from './support/editor.ts';
 import { podsTable, showPods } from './support/pods.ts';
-import { runInTerminal } from './support/terminal.ts';
+import { runInTerminal, typeLine } from './support/terminal.ts';
 import { advanceBy, goToInstant, nowUs, runAndAdvance } from './support/time.ts';
 
 const inspectorOf = (page: TestPage) => page.getByRole('complementary', { name: 'Evidence' });
@@ -128,4 +128,48 @@ test('the Objects view draws an app, explains a broken selector and rewinds', as
   await goToInstant(page, healthyUs);
   await expect(card(/^Service shop, 3 ready endpoints/)).toBeVisible();
   await expect(page.getByRole('button', { name: '1 problem' })).toBeHidden();
+});
+
+async function openWithSameNameInContext(): Promise<TestPage> {
+  const page = await openPage('/?mode=playground');
+  const lines = [
+    'create namespace dev',
+    'create configmap words',
+    'create configmap words -n dev',
+    'config set-context --current --namespace=dev',
+  ];
+  await runInTerminal(page, lines.map((line) => `kubectl ${line}`).join(' && '));
+  return page;
+}
+
+test('Delete removes the selected object, and not the one of that name in the context’s namespace', async () => {
+  const page = await openWithSameNameInContext();
+  const { session } = page;
+  session.select({ kind: 'object', id: 'configmaps/default/words' });
+  await inspectorOf(page).getByRole('button', { name: 'Commands and tools' }).click();
+  await inspectorOf(page).getByRole('button', { name: 'Delete', exact: true }).click();
+  await advanceBy(page, 3_000_000);
+  const exists = (namespace: string) =>
+    Boolean(session.trace.objectAt(`configmaps/${namespace}/words`, nowUs(page))?.object);
+  expect([exists('default'), exists('dev')]).toEqual([false, true]);
+});
+
+test('kubectl edit opens the object in the context’s namespace', async () => {
+  const page = await openWithSameNameInContext();
+  await typeLine(page, 'kubectl edit configmap words');
+  const editor = page.getByRole('textbox', { name: /^Editor: .*kubectl-edit/ });
+  await page.eventually(() => editorText(editor)).toContain('namespace: dev');
+});
+
+test('the Evidence panel counts the log lines that it shows, and no Service for a Pod that is not ready', async () => {
+  const page = await openPage('/?mode=playground');
+  const overrides = JSON.stringify({ spec: { readinessGates: [{ conditionType: 'example.com/open' }] } });
+  const run = `kubectl run web --image=busybox:1.36 --port=80 --expose --overrides='${overrides}'`;
+  await runAndAdvance(page, `${run} -- sh -c 'seq 600; sleep 900'`, 15_000_000);
+  page.session.select({ kind: 'pod', id: 'pods/default/web' });
+  const inspector = inspectorOf(page);
+  await inspector.getByRole('button', { name: 'Status and containers' }).click();
+  await expect(inspector).toContainText('No Service routes to this Pod.');
+  await inspector.getByRole('button', { name: 'Logs', exact: true }).click();
+  await expect(inspector).toContainText('Showing 500 of 600 lines');
 });

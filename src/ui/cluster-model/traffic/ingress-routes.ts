@@ -6,6 +6,7 @@ interface BackendLike {
 }
 
 interface IngressLike {
+  readonly metadata?: { readonly annotations?: Readonly<Record<string, string>> };
   readonly spec?: {
     readonly ingressClassName?: string;
     readonly defaultBackend?: BackendLike;
@@ -43,5 +44,7 @@ export function ingressRoutesOf(ingress: unknown): readonly IngressRouteView[] {
 }
 
 /** Name of the class whose controller is to carry it out; empty where it names none. */
-export const ingressClassOf = (ingress: unknown): string =>
-  (ingress as IngressLike).spec?.ingressClassName ?? '';
+export function ingressClassOf(ingress: unknown): string {
+  const { metadata, spec } = ingress as IngressLike;
+  return spec?.ingressClassName ?? metadata?.annotations?.['kubernetes.io/ingress.class'] ?? '';
+}

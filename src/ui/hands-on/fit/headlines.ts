@@ -125,7 +125,7 @@ export function pendingHeadline(explanation: Explanation, t: Translate): Text {
 
 /** `explanation` is from just before the user's Binding. */
 export function choiceHeadline(explanation: Explanation, node: string): Text {
-  const { best } = explanation;
+  const best = explanation.preemption ? [explanation.preemption.node] : explanation.best;
   const verdict = best.includes(node)
     ? best.length > 1
       ? 'tied'

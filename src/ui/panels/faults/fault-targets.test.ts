@@ -115,6 +115,22 @@ describe('the menu of what can go wrong', () => {
     });
   });
 
+  it('promises no eviction from the control plane’s own node, and gives external clients no Pods', () => {
+    const known = scene(0);
+    const roster = [
+      ...known.roster,
+      { id: 'kube-apiserver/cp-9', kind: 'kube-apiserver', title: 'kube-apiserver', machine: 'cp-9' },
+      { id: 'kubelet/cp-9', kind: 'kubelet', title: 'kubelet', machine: 'cp-9' },
+      { id: 'clients', kind: 'clients', title: 'Clients', machine: '' },
+    ] as const;
+    const hintOf = (target: Selection) => faultGroups(target, { ...known, roster })[0]?.options[0]?.hint.code;
+    expect([
+      hintOf({ kind: 'object', id: 'nodes/node-1' }),
+      hintOf({ kind: 'object', id: 'nodes/cp-9' }),
+      hintOf(part('clients')),
+    ]).toEqual(['fault.hint.power-off.node', 'fault.hint.power-off', 'fault.hint.isolate']);
+  });
+
   it('says what a stopped kube-proxy leaves behind, and whose program is gone', () => {
     const known = scene(0);
     const proxy = {

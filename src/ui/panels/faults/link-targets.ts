@@ -147,8 +147,10 @@ export function networkGroup(part: PartId, isOff: boolean, scene: FaultContext):
   // Without power there are no packets.
   if (isOff) return group;
   if (!isCut) {
+    const isolate = faultOption({ kind: 'isolate', part }, params, 'isolate', 'isolate.network');
     options.push(
-      faultOption({ kind: 'isolate', part }, params, 'isolate', 'isolate.network'),
+      // External clients have no Pods.
+      isNodeKernel(part) ? isolate : { ...isolate, hint: { code: 'fault.hint.isolate' } },
       faultOption({ kind: 'cut', from: part, to: ANYONE }, params, 'cut-out', 'cut.out'),
       faultOption({ kind: 'cut', from: ANYONE, to: part }, params, 'cut-in', 'cut.in'),
     );

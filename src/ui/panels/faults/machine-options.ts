@@ -46,8 +46,10 @@ function optionsOf(machine: string, scene: FaultContext): readonly FaultOption[]
   if (off.length > 0) return healOptions([...off, ...active.filter((one) => !off.includes(one))], scene);
   const own = scene.roster.filter((entry) => entry.machine === machine);
   const params = { part: machine, parts: own.map((entry) => entry.title).join(', ') };
+  // Without the control plane, nothing would mark the node NotReady or evict its Pods.
+  const isWorker = isNode(machine, scene) && own.every(({ kind }) => kind !== 'kube-apiserver');
   const hint = {
-    code: isNode(machine, scene) ? 'fault.hint.power-off.node' : 'fault.hint.power-off',
+    code: isWorker ? 'fault.hint.power-off.node' : 'fault.hint.power-off',
     params,
   };
   return [

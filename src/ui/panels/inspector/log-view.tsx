@@ -33,7 +33,8 @@ export function LogView({ sources, named }: LogViewProps) {
     const wanted = search.toLowerCase();
     return lines
       .filter(({ line, source }) => isFromInstance(line, source, epochSeconds, previous && restarted))
-      .filter(({ line }) => line.text.toLowerCase().includes(wanted));
+      .filter(({ line }) => line.text.toLowerCase().includes(wanted))
+      .slice(-LINES_MAX);
   }, [lines, search, previous, restarted, epochSeconds]);
   return (
     <Section
@@ -58,7 +59,7 @@ export function LogView({ sources, named }: LogViewProps) {
         onChange={(event) => setSearch(event.currentTarget.value)}
       />
       <Lines
-        lines={shown.slice(-LINES_MAX)}
+        lines={shown}
         write={({ line, source }) =>
           formatLogLine(line, source, { named, stamp: stamps ? stampOf(line) : '' })
         }

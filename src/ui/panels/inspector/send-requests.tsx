@@ -27,16 +27,20 @@ export function SendRequests() {
 interface SliceLike {
   readonly metadata?: { readonly labels?: Readonly<Record<string, string>> };
   readonly endpoints?:
-    | readonly { readonly targetRef?: { readonly kind?: string; readonly name?: string } }[]
+    | readonly {
+        readonly targetRef?: { readonly kind?: string; readonly name?: string };
+        readonly conditions?: { readonly ready?: boolean };
+      }[]
     | null;
 }
 
-/** The Services that have a Pod among their endpoints, as their slices say. */
+/** The Services that have a Pod among their ready endpoints, as their slices say. */
 function servicesBefore(slices: readonly ObjectNow[], pod: string): string {
   const names = slices.flatMap(({ object }) => {
     const { metadata, endpoints } = object as SliceLike;
     const leadsThere = (endpoints ?? []).some(
-      ({ targetRef }) => targetRef?.kind === 'Pod' && targetRef.name === pod,
+      ({ targetRef, conditions }) =>
+        targetRef?.kind === 'Pod' && targetRef.name === pod && conditions?.ready !== false,
     );
     return leadsThere ? (metadata?.labels?.['kubernetes.io/service-name'] ?? []) : [];
   });
