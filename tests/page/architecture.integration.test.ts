@@ -90,7 +90,7 @@ test('a node’s fault menu starts short, and a request to a dead node gets no r
   await page.getByRole('menuitem', { name: /^Power off node-1/ }).click();
   await expect(captionOf(page)).toContainText('request arrives at node-1');
   await page.keyboard.press('PageDown');
-  await expect(captionOf(page)).toContainText('The request gets no response.');
+  await expect(captionOf(page)).toContainText('This request got no response within two seconds.');
 });
 
 test('a double click on what stands for several parts stays on the map', async () => {

@@ -282,6 +282,17 @@ test('Next goes through each stop and the whole path, and then to the next layer
   expect(architectureCaption(session, t)?.what).toBe('The container runtime starts the container.');
 });
 
+test('a layer that is chosen again after the overview shows a new moment', async () => {
+  const momentOf = (layer: ArchitectureLayer) => {
+    setArchitecture(session, { layer });
+    return storylineOf(session).us;
+  };
+  const first = momentOf('traffic');
+  momentOf('overview');
+  await advance(1_000_000);
+  expect(momentOf('traffic')).toBeGreaterThan(first);
+});
+
 test('the Federation layer has a run of its own, in which Karmada divides a Deployment', async () => {
   await startSideFederation(session, () => ({ ...localEngine(), end: () => undefined }));
   setArchitecture(session, { layer: 'federation', stop: 2 });

@@ -1,4 +1,4 @@
-/** The narrator's account of a fault, slowed down so that each sentence can be read. */
+/** The narrator's account of a fault, in which each sentence stays long enough to be read. */
 import { rootOf, type StoryStep } from '../narration/story-step.ts';
 import { countUpTo } from '../trace/sorted-index.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
@@ -28,11 +28,14 @@ export function faultStepAt(
   };
   let shown: StoryStep | undefined;
   let shownAtUs = -Infinity;
-  for (const step of steps.slice(countUpTo(steps, sinceUs - 1, ({ atUs }) => atUs))) {
-    if (isCommand(step)) continue;
+  const indexAt = (instantUs: number) => countUpTo(steps, instantUs, ({ atUs }) => atUs);
+  const effects = steps.slice(indexAt(sinceUs - 1), indexAt(us)).filter((step) => !isCommand(step));
+  for (const [i, step] of effects.entries()) {
     const dueUs = Math.max(step.atUs, shownAtUs + READING_IN_US);
     if (dueUs > us) break;
-    [shown, shownAtUs] = [step, dueUs];
+    // The map does not wait, so a step that the next one has overtaken would describe a state that has passed.
+    const isOvertaken = (effects[i + 1]?.atUs ?? Infinity) < dueUs;
+    if (!isOvertaken) [shown, shownAtUs] = [step, dueUs];
   }
   return us < shownAtUs + LAST_STEP_IN_US ? shown : undefined;
 }

@@ -109,6 +109,7 @@ export const podStoryline: StorylineReader = (trace, beginUs, nowUs) => {
     legs: [observedAll([event]), observedAll([write])],
     at: write?.from ?? '',
   });
+  const isStillStored = () => trace.objectAt(pod.key, nowUs) !== undefined;
   const { from: kubelet = '', to: runtime = '' } = started ?? {};
   return [
     ...stepOf(command, 'submit', { ...owned, ...confirmed(command), at: cardOfPart(command?.from ?? '') }),
@@ -116,7 +117,7 @@ export const podStoryline: StorylineReader = (trace, beginUs, nowUs) => {
     ...(isDirect ? [] : stepOf(post, 'create', turn(triggerOf(trace, post), post))),
     ...(bound
       ? stepOf(bound, 'bind', { ...turn(queued, bound), marks: [`nodes/${node}`] })
-      : stepOf(queued, 'queue', own)),
+      : stepOf(queued, 'queue', own).filter(isStillStored)),
     ...stepOf(assigned, 'assign', {
       ...own,
       ...confirmed(bound),

@@ -94,6 +94,7 @@ function read(session: Session, id: StorylineId, last: Known | undefined): Omit<
 export function storylineOf(session: Session): Storyline {
   const { state, playhead, trace } = session;
   const [id, { us }] = [storylineIdOf(state), playhead];
+  if (id === 'overview') known.delete(session);
   if (id === 'overview' || viewOf(state) !== 'architecture') return NO_STORYLINE;
   const key = keyOf(session, id);
   const tick = playhead.playing ? `${Math.floor(us / READ_INTERVAL_IN_US)}` : `${us} ${trace.version}`;
