@@ -139,6 +139,8 @@ const applied = (spec: string) =>
     'kubectl apply -f it.yaml',
     { 'it.yaml': `{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {${spec}}}` },
   ] as const;
+const REQUESTING_CPU =
+  '{"spec":{"containers":[{"name":"busy","image":"nginx:1.27","resources":{"requests":{"cpu":"1"}}}]}}';
 const NGINX = '{name: web, image: "nginx:1.27"}';
 
 test.each([
@@ -186,6 +188,20 @@ test('a Pod that waits for room gets it when another goes', () => {
   expect(offers[0]?.id).toBe('free');
   // A Pod that is deleted may take its time.
   expect(cluster.take(offers).do().nodeOf('d')).toBe(offers[0]?.title.params?.['node']);
+});
+
+test('a Pod that waits for a label gets no remedy about room, and has no node to power off', () => {
+  const cluster = new Cluster()
+    .type(`kubectl run busy --image=nginx:1.27 --overrides='${REQUESTING_CPU}'`)
+    .type(...applied(`containers: [${NGINX}], nodeSelector: {disk: ssd}`));
+  expect(ids(cluster.offers('waits', WEB))).toEqual(['away', 'why', 'off']);
+});
+
+test('a Deployment does not take the name of a Pod', () => {
+  const cluster = new Cluster()
+    .type('kubectl create deployment web --image=nginx:1.27')
+    .type(`${RUN_WEB} -n absent`);
+  expect(ids(cluster.offers('refused', ''))).not.toContain('name');
 });
 
 test('a name that is taken: another one', () => {

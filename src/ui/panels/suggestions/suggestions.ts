@@ -4,7 +4,7 @@ import type { ActiveFault } from '../../../protocol/fault.ts';
 import type { TranslatableText } from '../../kit/i18n.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
 import type { ObjectNow } from '../../trace/trace-window.ts';
-import { allocatableMilliCpu, type ObjectSummary, summarizeObject } from './object-summary.ts';
+import { allocatableMilliCpu, isTainted, type ObjectSummary, summarizeObject } from './object-summary.ts';
 
 /** Something to do next, with one click. */
 export interface Suggestion {
@@ -114,7 +114,7 @@ function remediesFor(pod: ObjectSummary, stage: Stage): readonly Suggestion[] {
   const away = offer('away', { name: ownerName(pod) }, [kubectl(deletionOf(pod))]);
   const why = offer('why', { name }, [kubectl(`describe pod ${name}${within(pod)}`)]);
   if (/Image|Pull/.test(pod.trouble)) return [rightImage(pod), why, away];
-  if (pod.trouble === 'Unschedulable') return [...freeNode(pod, stage), smaller(pod, stage), away, why];
+  if (pod.trouble === 'Unschedulable') return [...freeNode(pod, stage), ...smaller(pod, stage), away, why];
   const printer = pod.containers > 1 ? `${name} -c ${pod.troubled?.spec.name ?? ''}` : name;
   if (/CrashLoop|Error/.test(pod.trouble))
     return [offer('logs', { name: printer }, [kubectl(`logs ${printer}${within(pod)}`)]), why, away];
@@ -143,11 +143,15 @@ function rightImage(pod: ObjectSummary): Suggestion {
 
 /** Another Pod's leaving helps only if the node is large enough then. The one that asks for least of those that do. */
 function freeNode(pod: ObjectSummary, { pods, nodes }: Stage): readonly Suggestion[] {
-  const enough = nodes.flatMap((node) => {
+  // The nodes without a taint must lack nothing but CPU.
+  const others = pod.shortages.filter((one) => one !== 'taint' && one !== 'cordoned');
+  if (others.length !== 1 || others[0] !== 'cpu') return [];
+  const untainted = nodes.filter(({ object }) => !isTainted(object));
+  const enough = untainted.flatMap((node) => {
     const here = pods.filter((other) => other.node === summarizeObject(node).name && !other.isLeaving);
     const free = allocatableMilliCpu(node.object) - here.reduce((sum, other) => sum + other.milliCpu, 0);
     return here.filter(
-      (other) => other.deployment === '' && other.milliCpu > 0 && free + other.milliCpu >= pod.milliCpu,
+      (other) => !other.hasOwner && other.milliCpu > 0 && free + other.milliCpu >= pod.milliCpu,
     );
   });
   const least = enough.toSorted((a, b) => a.milliCpu - b.milliCpu)[0];
@@ -157,18 +161,18 @@ function freeNode(pod: ObjectSummary, { pods, nodes }: Stage): readonly Suggesti
 }
 
 /** What a Pod asks for can't be changed: a second one asks for nothing. */
-function smaller(pod: ObjectSummary, stage: Stage): Suggestion {
+function smaller(pod: ObjectSummary, stage: Stage): readonly Suggestion[] {
+  if (!pod.shortages.some((one) => one === 'cpu' || one === 'memory')) return [];
   const name = freeName(`${pod.name}-small`, stage);
-  return offer('smaller', { name, waiting: pod.name }, [
-    kubectl(`run ${name} --image=${pod.image || KNOWN_IMAGE}${within(pod)}`),
-  ]);
+  const run = kubectl(`run ${name} --image=${pod.image || KNOWN_IMAGE}${within(pod)}`);
+  return [offer('smaller', { name, waiting: pod.name }, [run])];
 }
 
 function afterRefusal(stage: Stage): readonly Suggestion[] {
   const look = offer('list', {}, [kubectl('get pods')]);
   const made = /^\s*(?:kubectl\s+)?(run|create\s+deployment)\s+([a-z0-9.-]+)(.*)$/.exec(stage.line);
   const [, verb = '', name = '', rest = ''] = made ?? [];
-  const isTaken = [...stage.pods, ...stage.deployments].some((thing) => thing.name === name);
+  const isTaken = (verb === 'run' ? stage.pods : stage.deployments).some((thing) => thing.name === name);
   if (!isTaken) return [look];
   const other = freeName(name, stage);
   return [offer('name', { name: other, taken: name }, [kubectl(`${verb} ${other}${rest}`)]), look];
@@ -207,13 +211,22 @@ function followUpsForPod(pod: ObjectSummary): readonly Suggestion[] {
   ];
 }
 
+const scheduledPodsOf = (deployment: ObjectSummary, pods: Stage['pods']): readonly ObjectSummary[] =>
+  pods.filter(
+    (pod) =>
+      pod.deployment === deployment.name &&
+      pod.namespace === deployment.namespace &&
+      !pod.isLeaving &&
+      pod.node !== '',
+  );
+
 function followUpsForDeployment(
   keeper: ObjectSummary,
   about: ObjectSummary,
   { pods }: Stage,
 ): readonly Suggestion[] {
   const { name, replicas } = keeper;
-  const own = pods.filter((pod) => pod.deployment === name && !pod.isLeaving && pod.node !== '');
+  const own = scheduledPodsOf(keeper, pods);
   const one = own.find(({ key }) => key === about.key) ?? own[0];
   const wanted = replicas < 3 ? 3 : 1;
   return [
@@ -229,12 +242,11 @@ function followUpsForDeployment(
 /** What can be done with any cluster. */
 function fromHere(stage: Stage): readonly Suggestion[] {
   const { about, pods, nodes } = stage;
-  const holder =
-    about?.node || pods.find((pod) => pod.deployment === about?.deployment && pod.node !== '')?.node;
+  const holder = about?.key.startsWith('deployments') ? scheduledPodsOf(about, pods)[0]?.node : about?.node;
   const node = holder || nodes.map((entry) => summarizeObject(entry).name)[0];
   const first = freeName('web', stage);
   const shop = freeName('shop', stage);
-  const off = node === undefined ? [] : switchOff(node, stage);
+  const off = node === undefined ? [] : switchOff(node, holder ? about : undefined, stage);
   const start = [
     offer('run', { name: first }, [kubectl(`run ${first} --image=${KNOWN_IMAGE}`)]),
     offer('three', { name: shop }, [
@@ -244,8 +256,8 @@ function fromHere(stage: Stage): readonly Suggestion[] {
   return about === undefined ? [...start, ...off] : [...off, ...start];
 }
 
-/** The machine has no power: all that runs on it is gone at once. */
-function switchOff(node: string, { faults, about }: Stage): readonly Suggestion[] {
+/** The machine has no power: all that runs on it is gone at once. `about` runs on it. */
+function switchOff(node: string, about: ObjectSummary | undefined, { faults }: Stage): readonly Suggestion[] {
   if (faults.some(({ fault }) => fault.kind === 'power-off' && fault.machine === node)) return [];
   const id = about === undefined ? 'off' : 'offOf';
   const act: Action = { kind: 'fault', fault: { kind: 'power-off', machine: node } };
