@@ -41,3 +41,10 @@ test('a scale-down and a scale-up are two steps', () => {
   const captions = captionsOf('for i in 1 2; do kubectl scale deployment web --replicas=$i; sleep 1; done');
   expect(captions.filter((one) => one.includes('the replicas field of Deployment web'))).toHaveLength(2);
 });
+
+test('old Pods that never ran are not said to keep serving', () => {
+  perform(harness, 'kubectl create deployment typo --image=ngnix:1');
+  const captions = captionsOf('kubectl set image deployment/typo ngnix=ngnix:2').join('\n');
+  expect(captions).toContain('No old Pod is ready');
+  expect(captions).not.toContain('keep serving');
+});

@@ -81,6 +81,8 @@ describe('why another node was not taken', () => {
     );
     const taints = [{ key: 'gpu', value: 'yes', effect: 'NoSchedule' }];
     expect(otherwise('TaintToleration', stored({ taints }))).toContain('tolerated gpu=yes:NoSchedule');
+    const both = [...taints, { key: 'spot', effect: 'NoExecute' }];
+    expect(otherwise('TaintToleration', stored({ taints: both }))).toContain('spot:NoExecute');
     expect(otherwise('NodeAffinity', stored({}, { disk: 'hdd' }))).toContain('the label disk=ssd');
     expect(otherwise('NodeUnschedulable', stored({ unschedulable: true }))).toContain(
       'kubectl uncordon node-1',

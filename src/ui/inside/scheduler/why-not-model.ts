@@ -78,12 +78,13 @@ function otherwiseOf(
     case 'NodeResourcesFit':
       return pod && missingCapacity(node, pod);
     case 'TaintToleration': {
-      const taint = stored?.spec?.taints?.find(
+      const taints = (stored?.spec?.taints ?? []).filter(
         (one) =>
           one.effect !== 'PreferNoSchedule' &&
           !pod?.spec.tolerations?.some((toleration) => tolerates(toleration, one)),
       );
-      return taint && { code: 'xray.why.taint', params: { taint: taintText(taint), node: node.name } };
+      if (taints.length === 0) return undefined;
+      return { code: 'xray.why.taint', params: { taint: taints.map(taintText).join(', '), node: node.name } };
     }
     case 'NodeUnschedulable':
       return { code: 'xray.why.cordoned', params: { node: node.name } };

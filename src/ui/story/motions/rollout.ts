@@ -222,6 +222,8 @@ function explanationOf(
   if (!isRollingUpdate(deployment)) return 'rollout.recreate';
   const pods = cluster.podsOf(deployment);
   const ceiling = replicasOf(deployment) + maxSurge(deployment);
+  const serves = (pod: Pod) => isPodActive(pod) && isOutdated(pod, cluster) && podStateOf(pod) === 'ready';
+  if (name === 'stuck' && !pods.some(serves)) return 'rollout.unserved';
   if (name === 'stuck' && pods.filter(isPodActive).length < ceiling) return 'rollout.unavailable';
   const seemsOverLimit = pods.length > ceiling && pods.some(({ metadata }) => metadata.deletionTimestamp);
   return name === 'up' && seemsOverLimit ? 'rollout.terminating' : `rollout.${name}`;

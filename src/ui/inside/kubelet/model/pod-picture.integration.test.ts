@@ -133,3 +133,13 @@ it('shows an eviction with its reason', () => {
   expect(status).toBe('Evicted');
   expect(problem).toContain('low on resource: memory');
 });
+
+it('says only of a subPath in a ConfigMap that it is never updated, not of one in an emptyDir', () => {
+  const pod = `{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {nodeName: node-1,
+    containers: [{name: web, image: "nginx:1.27", volumeMounts: [
+      {name: ca, mountPath: /ca.crt, subPath: ca.crt}, {name: data, mountPath: /data, subPath: web}]}],
+    volumes: [{name: ca, configMap: {name: kube-root-ca.crt}}, {name: data, emptyDir: {}}]}}`;
+  const trace = record('standard', [[10, kubectl('apply -f web.yaml', { 'web.yaml': pod })]], 20);
+  const { dataPaths } = pictureIn(trace, 'web', 19);
+  expect(dataPaths.map(({ targets }) => targets[0]?.isFrozen)).toEqual([true, false]);
+});

@@ -31,6 +31,8 @@ export interface DataPath {
 
 const ENTRIES_MAX = 2;
 const VALUE_LENGTH_MAX = 200;
+/** The kubelet updates these by replacing their files, which a subPath mount misses. In other volumes, it sees every write. */
+const WRITTEN_SOURCES = ['configMap', 'secret', 'projected', 'downwardAPI'];
 
 interface VolumeSource {
   readonly configMap?: { readonly name?: string; readonly items?: readonly { key: string; path: string }[] };
@@ -115,7 +117,7 @@ function volumePath(scene: PodScene, volume: Volume): DataPath {
           container: name,
           place: mountPath,
           entries: atUs === undefined ? [] : seen,
-          isFrozen: subPath !== undefined,
+          isFrozen: subPath !== undefined && WRITTEN_SOURCES.some((field) => field in volume),
         };
       }),
   );
