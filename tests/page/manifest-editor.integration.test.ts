@@ -92,3 +92,55 @@ test('an invalid manifest shows its error with line and column, and the response
   await submit(page, 'Apply');
   await expect(editor.getByText(/error parsing broken\.yaml: .*yaml: line \d+/).first()).toBeVisible();
 });
+
+const configMap = (metadata: string) => `apiVersion: v1\nkind: ConfigMap\nmetadata: { ${metadata} }\n`;
+
+test('objects that would be rejected are not counted as new', async () => {
+  const editor = editorOf(await openEditor());
+  const documents = ['name: a', 'name: B', 'name: c, namespace: shop', 'name: d'].map(configMap);
+  await editor.getByRole('textbox').fill(documents.join('---\n'));
+  await expect(editor).toContainText('2 new objects: 2 ConfigMaps.');
+  await expect(editor).toContainText('2 objects would be rejected.');
+
+  await editor.getByRole('textbox').fill(configMap('name: B'));
+  await expect(editor).toContainText('1 object would be rejected.');
+  await expect(editor).not.toContainText('is new.');
+});
+
+const ROUTE_CRD = `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: routes.example.k8s.io
+  annotations: { api-approved.kubernetes.io: unapproved }
+spec:
+  group: example.k8s.io
+  scope: Namespaced
+  names: { plural: routes, kind: Route }
+  versions:
+  - name: v1
+    served: true
+    storage: true
+    schema:
+      openAPIV3Schema:
+        type: object
+        properties:
+          rules:
+            type: array
+            items: { type: object, properties: { weight: { type: integer, default: 1 } } }
+`;
+const ROUTE = 'apiVersion: example.k8s.io/v1\nkind: Route\nmetadata: { name: a }\nrules: [{}]\n';
+
+test('a custom resource whose CRD is installed is listed like any other object', async () => {
+  const page = await openEditor();
+  const editor = editorOf(page);
+  await editor.getByRole('textbox').fill(ROUTE_CRD);
+  await submit(page, 'Apply');
+  await editor.getByRole('textbox').fill(ROUTE);
+  await expect(editor).toContainText('routes.example.k8s.io/a is new.');
+  await expect(editor).toContainText('No warnings');
+  await submit(page, 'Apply');
+  await expect(editor).toContainText('routes.example.k8s.io/a is unchanged.');
+
+  await editor.getByRole('textbox').fill(ROUTE.replace('/v1', '/v2'));
+  await expect(editor).toContainText('kube-apiserver does not serve Route of example.k8s.io/v2.');
+});

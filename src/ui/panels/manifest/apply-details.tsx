@@ -8,12 +8,14 @@ import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import { applyCalls } from '../../widgets/kubectl/apply-calls.ts';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { selectFile } from '../../widgets/manifest/open-in-editor.ts';
+import { useRelations } from '../../widgets/objects/use-relations.ts';
 import type { ApplyTarget } from './apply-target.ts';
 import { ChangesView } from './changes-view.tsx';
-import type { ManifestObject } from './check-manifest.ts';
+import { containsLine, type ManifestObject } from './check-manifest.ts';
 import { dryRunOf } from './file-bar.tsx';
 import { baseNameOf } from './file-rows.ts';
 import css from './manifest.module.css';
+import { customResourcesOf } from './merge-findings.ts';
 import type { Applying } from './use-apply.ts';
 import type { CheckedFile } from './use-checks.ts';
 
@@ -34,6 +36,11 @@ interface Finding {
 
 const FINDINGS_MAX = 50;
 const SHARED_REASONS = new Set(['order', 'crd-order', 'not-found']);
+
+function objectsWithProblems({ check, links }: CheckedFile): readonly ManifestObject[] {
+  const errors = [...check.issues.map(({ position }) => position), ...links.filter(({ isError }) => isError)];
+  return check.objects.filter((entry) => errors.some(({ line }) => containsLine(entry, line)));
+}
 
 /** What kubectl answered, the problems of all files, and what applying them would change. */
 export function ApplyDetails({ target, checked, openPath, applying, onVersion }: ApplyDetailsProps) {
@@ -61,6 +68,7 @@ export function ApplyDetails({ target, checked, openPath, applying, onVersion }:
   const images = [...useMissingImages().values()];
   const isBuilt = target.kind === 'kustomization';
   const objects = isBuilt ? [] : checked.flatMap(({ check }) => check.objects);
+  const customs = customResourcesOf(useRelations().index);
   // A second document for an object patches what the first one created.
   const sent = new Set<string>();
   const calls = applyCalls(
@@ -70,6 +78,7 @@ export function ApplyDetails({ target, checked, openPath, applying, onVersion }:
       sent.add(key);
       return exists;
     },
+    customs,
   );
   const commands = [
     { ...command, title: t('panels.manifest.dryRun'), line: dryRunOf(command.line) },
@@ -130,6 +139,8 @@ export function ApplyDetails({ target, checked, openPath, applying, onVersion }:
       )}
       <ChangesView
         objects={objects}
+        withProblems={isBuilt ? [] : checked.flatMap(objectsWithProblems)}
+        customs={customs}
         fileCount={checked.filter(({ check }) => check.objects.length > 0).length}
         onVersion={onVersion}
       />

@@ -1,8 +1,10 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
+import type { Resource } from '../../../kube/kinds/kinds.ts';
 import { Button } from '../../kit/button.tsx';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { fileEditsOf } from '../../session/file-edits.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
+import { resourceOf } from '../../widgets/kubectl/apply-calls.ts';
 import { DiffBody } from '../inspector/body-view.tsx';
 import { type ApplyPreview, previewApply, isEmptyDiff, objectsByKey } from './changes.ts';
 import type { ManifestObject } from './check-manifest.ts';
@@ -14,6 +16,8 @@ const KINDS_MAX = 4;
 
 interface ChangesViewProps {
   readonly objects: readonly ManifestObject[];
+  readonly withProblems: readonly ManifestObject[];
+  readonly customs: readonly Resource[];
   readonly fileCount: number;
   /** Writes another `resourceVersion` into the text of an object. */
   readonly onVersion: (of: ManifestObject, version: string) => void;
@@ -40,18 +44,25 @@ function kindsOf(entries: readonly ManifestObject[], t: Translate): string {
 }
 
 /** What applying would change in the cluster as it is at the playhead. New and unchanged objects are summed up. */
-export function ChangesView({ objects, fileCount, onVersion }: ChangesViewProps) {
+export function ChangesView({ objects, withProblems, customs, fileCount, onVersion }: ChangesViewProps) {
   const t = useText();
   const session = useSession();
   useSessionState((state) => state.playheadUs);
   const namespace = fileEditsOf(session).terminal?.contextNamespace || 'default';
-  const previews = [...objectsByKey(objects, namespace)].map(([key, entry]) => {
-    const live = session.trace.objectAt(key, session.playhead.us)?.object;
+  const liveAt = (key: string) => session.trace.objectAt(key, session.playhead.us)?.object;
+  // A manifest for an existing object may be partial, so its problems do not prove a rejection.
+  const rejected = withProblems.filter(
+    (entry) => ![...objectsByKey([entry], namespace, customs).keys()].some(liveAt),
+  );
+  const accepted = objects.filter((entry) => !rejected.includes(entry));
+  const previews = [...objectsByKey(accepted, namespace, customs)].map(([key, entry]) => {
+    const live = liveAt(key);
     const versions = () => session.trace.objectHistory(key).map((version) => version.object);
+    const custom = resourceOf(entry.object, customs)?.custom;
     return {
       key,
       entry,
-      change: previewApply(entry.object, live as typeof entry.object | undefined, versions),
+      change: previewApply(entry.object, live as typeof entry.object | undefined, versions, custom),
     };
   });
   const summed = previews.length > 1 ? previews.filter(({ change }) => change.conflict === undefined) : [];
@@ -62,7 +73,7 @@ export function ChangesView({ objects, fileCount, onVersion }: ChangesViewProps)
     added.map(({ entry }) => entry),
     t,
   );
-  const isAllNew = added.length === previews.length && fileCount > 1;
+  const isAllNew = added.length === previews.length + rejected.length && fileCount > 1;
   return (
     <>
       {added.length > 0 && (
@@ -86,6 +97,9 @@ export function ChangesView({ objects, fileCount, onVersion }: ChangesViewProps)
         <p>{t('panels.manifest.more', { n: listed.length - PREVIEWS_MAX })}</p>
       )}
       {same.length > 0 && <p className={css.change}>{t('editor.changes.same', { n: same.length })}</p>}
+      {rejected.length > 0 && (
+        <p className={css.change}>{t('editor.changes.rejected', { n: rejected.length })}</p>
+      )}
     </>
   );
 }

@@ -1,5 +1,8 @@
 /** What applying a manifest would do to what is stored, before it is applied. Models kubectl pkg/cmd/apply/patcher.go. */
 import { applyDefaults } from '../../../kube/schema/defaults/defaults.ts';
+import { schemaOfVersion } from '../../../kube/schema/custom-resources/definition.ts';
+import { defaultedObject } from '../../../kube/schema/custom-resources/schema-values.ts';
+import type { Resource } from '../../../kube/kinds/kinds.ts';
 import { withStringData } from '../../../kube/schema/strategy/secret.ts';
 import { schemaOfKind } from '../../../kube/kinds/schema.ts';
 import { mergePatch } from '../../../kube/patch/merge-patch.ts';
@@ -40,12 +43,15 @@ export function previewApply(
   wanted: KubeObject,
   live: KubeObject | undefined,
   versions: () => readonly unknown[],
+  custom?: Resource['custom'],
 ): ApplyPreview {
   if (live === undefined) return NEW;
   const last = known.get(wanted);
   if (last?.live === live) return last.change;
+  const patched = applied(wanted, live);
+  const stored = custom ? (defaultedObject(patched, schemaOfVersion(custom.version)) as KubeObject) : patched;
   const change: ApplyPreview = {
-    diff: diffLines(yamlOf(live), yamlOf(applied(wanted, live))),
+    diff: diffLines(yamlOf(live), yamlOf(stored)),
     conflict: conflictOf(wanted, live, versions),
   };
   known.set(wanted, { live, change });
@@ -56,14 +62,18 @@ export function previewApply(
 export const objectsByKey = (
   objects: readonly ManifestObject[],
   namespace: string,
+  customs: readonly Resource[] = [],
 ): ReadonlyMap<string, ManifestObject> =>
   new Map(
     objects.flatMap((entry) => {
       const { metadata } = entry.object;
-      const key = storedKey({
-        ...entry.object,
-        metadata: { ...metadata, namespace: metadata.namespace || namespace },
-      });
+      const key = storedKey(
+        {
+          ...entry.object,
+          metadata: { ...metadata, namespace: metadata.namespace || namespace },
+        },
+        customs,
+      );
       return key === undefined ? [] : [[key, entry] as const];
     }),
   );

@@ -1,5 +1,5 @@
 import './texts.ts';
-import { isScalar } from 'yaml';
+import { isNode, isScalar } from 'yaml';
 import { normalizeYaml } from '../../../base/encoding/user-yaml.ts';
 import { editDistance } from '../../../base/edit-distance.ts';
 import { applyDefaults } from '../../../kube/schema/defaults/defaults.ts';
@@ -22,7 +22,7 @@ import { NO_CRD } from '../../objects/preview/draft-store.ts';
 import { validationErrorsOf } from '../../objects/preview/model/validation-errors.ts';
 import { MANIFEST_NAME } from '../../widgets/manifest/open-in-editor.ts';
 import { fieldMistakes } from './field-mistakes.ts';
-import { type ManifestIssue, mistake, quoted } from './manifest-issue.ts';
+import { type ManifestIssue, mistake, NOT_SERVED, quoted } from './manifest-issue.ts';
 import { type Verdict, withRepairs } from './repairs.ts';
 import { type Steps, valueAt } from '../../widgets/manifest/schema-path.ts';
 
@@ -50,6 +50,13 @@ const TEMPLATE_PLACEHOLDER = /^ *(?:- +)?(?:[\w./-]+: +)?\{\{/;
 
 export const positionIn = ({ document, steps }: Source, field: string | Steps): Position =>
   positionOf(document, [...steps, ...(typeof field === 'string' ? pathSteps(field) : field)]);
+
+export function containsLine(entry: ManifestObject, line: number): boolean {
+  const { source, lines } = entry.document;
+  const node = entry.steps.length === 0 ? source.contents : source.getIn(entry.steps, true);
+  const [start = 0, end = 0] = (isNode(node) && node.range) || [];
+  return lines.linePos(start).line <= line && line <= lines.linePos(end - 1).line;
+}
 
 /** Reads a manifest and says what is wrong with it, by the same rules that the API server of the model goes by. */
 export function checkManifest(text: string, name = MANIFEST_NAME): ManifestCheck {
@@ -151,7 +158,7 @@ function unknownKind(apiVersion: string, kind: string, source: Source): Manifest
   return meant === undefined
     ? {
         position,
-        text: { code: isCustom ? NO_CRD : 'panels.manifest.unknownKind', params: { kind, apiVersion } },
+        text: { code: isCustom ? NO_CRD : NOT_SERVED, params: { kind, apiVersion } },
       }
     : { position, text: mistake('kind', { kind, other: meant.kind }) };
 }
@@ -171,8 +178,11 @@ function checkObject(value: JsonObject, source: Source): ManifestCheck {
       objects: [],
     };
   }
+  const metadata = isObject(value['metadata']) ? value['metadata'] : {};
+  const entry = { ...source, object: { ...value, apiVersion, kind, metadata } };
+  // The cluster may have a CRD for it.
   if (kindOf(apiVersion, kind) === undefined)
-    return { issues: [unknownKind(apiVersion, kind, source)], objects: [] };
+    return { issues: [unknownKind(apiVersion, kind, source)], objects: [entry] };
   const root = schemaOfKind(apiVersion, kind);
   const sourceOf = (steps: Steps) => {
     const node = source.document.source.getIn([...source.steps, ...steps], true);
@@ -186,8 +196,6 @@ function checkObject(value: JsonObject, source: Source): ManifestCheck {
   }));
   // The server validates only what it could decode.
   if (mistakes.some(({ isUnknownField }) => !isUnknownField)) return { issues, objects: [] };
-  const metadata = isObject(value['metadata']) ? value['metadata'] : {};
-  const entry = { ...source, object: { ...value, apiVersion, kind, metadata } };
   return { issues: [...issues, ...validationIssues(entry)], objects: [entry] };
 }
 

@@ -14,6 +14,8 @@ export interface ManifestIssue {
   readonly hidesOthers?: boolean;
 }
 
+export const NOT_SERVED = 'panels.manifest.unknownKind';
+
 export const mistake = (name: string, params: Record<string, string | number> = {}): TranslatableText => ({
   code: `mistake.${name}`,
   params,

@@ -27,6 +27,7 @@ export function warningsByFile(
   const hasIssues = checks.some(({ issues }) => issues.length > 0);
   const typed = checks
     .flatMap(({ objects }) => objects)
+    .filter(({ object }) => kindOf(object.apiVersion, object.kind) !== undefined)
     .map((source) => {
       const decoded = decodeLikeServer(source.object);
       const { namespace, ...metadata } = decoded.metadata;

@@ -35,10 +35,18 @@ test('a custom resource is no problem once its CRD is in the cluster', () => {
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',
     metadata: { name },
-    spec: { group: 'monitoring.coreos.com', names: { kind: 'ServiceMonitor' } },
+    spec: {
+      group: 'monitoring.coreos.com',
+      names: { kind: 'ServiceMonitor' },
+      versions: [{ name: 'v1', served: true }],
+    },
+    status: { conditions: [{ type: 'Established', status: 'True' }] },
   };
   const key = `customresourcedefinitions.apiextensions.k8s.io/${name}`;
   expect(findings(MONITOR, [{ key, object }]).issues).toEqual([]);
+  expect(findings(MONITOR.replace('/v1', '/v2'), [{ key, object }]).issues).toEqual([
+    'kube-apiserver does not serve ServiceMonitor of monitoring.coreos.com/v2.',
+  ]);
 });
 
 test('a missing object is left to the preview, and a privileged container is no error', () => {

@@ -9,7 +9,10 @@ export interface ApiCall {
 
 const MANAGER = 'fieldManager=kubectl-client-side-apply';
 
-const resourceOf = ({ apiVersion, kind }: KubeObject, customs: readonly Resource[]): Resource | undefined =>
+export const resourceOf = (
+  { apiVersion, kind }: Pick<KubeObject, 'apiVersion' | 'kind'>,
+  customs: readonly Resource[],
+): Resource | undefined =>
   kindOf(apiVersion, kind) ??
   customs.find((one) => one.kind === kind && apiVersion === `${one.group}/${one.version}`);
 
