@@ -46,3 +46,18 @@ test.each([
   await submitTask(grader(passed), { givesUp });
   expect(currentTask()).toMatchObject({ grade: { passed }, attempt: { isSubmitted: ends } });
 });
+
+test.each([true, false])(
+  'a failed check is unstable only if it passed live at Submit: %s',
+  async (passed) => {
+    const frames = { nowInMs: () => 0, request: () => () => undefined };
+    const live = [{ id: 'done', passed, observed: { code: 'exists' } }];
+    labsStore.setState({
+      run: { title: '', mode: 'practice', limitInSeconds: null, labs: [ref] },
+      tasks: [{ lab, attempt, live, passingSinceUs: {}, grade: null }],
+      session: new Session({ port: SILENT, frames, journal: memoryJournal(), ...lab.world }),
+    });
+    await submitTask(grader(false));
+    expect(currentTask()?.unstableId).toBe(passed ? 'done' : undefined);
+  },
+);

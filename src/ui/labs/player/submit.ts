@@ -28,9 +28,16 @@ function finalResults(
   }).catch(() => checkByReplay(connect, request));
 }
 
+const unstableIn = ({ results }: Grade, live: readonly CheckResult[]): CheckResult | undefined =>
+  results.find(({ id, passed }) => !passed && live.some((one) => one.id === id && one.passed));
+
 function storeGrade({ lab, attempt }: LabTask, grade: Grade, isSubmitted: boolean): void {
   const { run, review } = labsStore.getState();
-  updateTask(lab, (task) => ({ grade, attempt: isSubmitted ? { ...attempt, isSubmitted } : task.attempt }));
+  updateTask(lab, (task) => ({
+    grade,
+    unstableId: unstableIn(grade, task.live)?.id,
+    attempt: isSubmitted ? { ...attempt, isSubmitted } : task.attempt,
+  }));
   if (run === null || review !== null) return;
   recordGrade(lab, attempt, grade, run.mode);
 }

@@ -69,19 +69,18 @@ function Verdict({ task }: Pick<FooterProps, 'task'>) {
   );
 }
 
-/** Names a check that passes live and still failed, because the list would not show it. */
+/** Names a check that passed live and still failed, because the list would not show it. */
 function FailedSubmit({ task, grade }: { readonly task: LabTask; readonly grade: Grade }) {
   const t = useText();
   const failed = grade.results.filter(({ passed }) => !passed);
-  const unstable = failed.find(({ id }) => task.live.some((one) => one.id === id && one.passed));
-  const [liveAtSubmit] = useState(unstable);
+  const unstable = failed.find(({ id }) => id === task.unstableId);
   return (
     <p className={css.notPassed}>
       {t('lab.submit.failed', { n: failed.length, total: grade.results.length })}
-      {liveAtSubmit !== undefined && (
+      {unstable !== undefined && (
         <>
           {' '}
-          <LabLine text={t('lab.submit.unstable', { what: describeObservation(liveAtSubmit, t.locale) })} />
+          <LabLine text={t('lab.submit.unstable', { what: describeObservation(unstable, t.locale) })} />
         </>
       )}
     </p>

@@ -27,6 +27,8 @@ export interface LabTask {
   readonly passingSinceUs: Readonly<Record<string, number>>;
   /** The latest Submit. In practice mode, a failed one does not end the task. */
   readonly grade: Grade | null;
+  /** A check that failed in `grade` although it was passing live. It is not saved. */
+  readonly unstableId?: string | undefined;
   /** In a mock exam, the student wants to come back to it. */
   readonly isFlagged?: boolean;
   /** What waits in its terminals while another task is shown. It is not saved. */
