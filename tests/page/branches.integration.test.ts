@@ -139,3 +139,24 @@ test('a comparison in the Playground draws both scenes, and highlights what diff
   await expect(a.getByRole('button', { name: /^kube-scheduler/ })).not.toContainText('stopped');
   await expect(a.locator('[data-lit]')).toHaveCount(0);
 });
+
+test('after a branch is deleted, the banner does not say that it is in the menu', async () => {
+  const page = await openWithFirstPod();
+  await deletePodOnSecondBranch(page);
+  await chooseInBranchMenu(page, 'Delete this branch');
+  const banner = page.getByRole('status').filter({ hasText: 'Switched to branch main.' });
+  await expect(banner).toBeVisible();
+  await expect(banner).not.toContainText('branch menu');
+});
+
+test('a branch whose parent was deleted is not called the original in a comparison', async () => {
+  const page = await openWithFirstPod();
+  await deletePodOnSecondBranch(page);
+  await page.finish(page.session.fork('third'));
+  await page.finish(page.session.fork('fourth'));
+  await chooseInBranchMenu(page, /^third/);
+  await chooseInBranchMenu(page, 'Delete this branch');
+  await chooseInBranchMenu(page, /^fourth/);
+  await chooseInBranchMenu(page, 'Compare with main');
+  await expect(comparisonOf(page).getByRole('region', { name: 'B · fourth' })).toContainText('forked from');
+});

@@ -103,11 +103,11 @@ export const isSwitchInMenu = (before: Branches, after: SessionState): boolean =
   (isListed(after, before.branch) || isListed(before, after.branch));
 
 /** `left` is the previous branch, or undefined if it was deleted. */
-export const branchSwitchedBanner = (name: string, left: string | undefined): Banner => ({
+export const branchSwitchedBanner = (name: string, left: string | undefined, canCompare = true): Banner => ({
   id: 'branch',
   tone: 'note',
-  text: { code: 'shell.banner.branch', params: { name } },
-  ...(left === undefined ? {} : { action: { kind: 'compare', branch: left } }),
+  text: { code: left === undefined ? 'shell.banner.branch.only' : 'shell.banner.branch', params: { name } },
+  ...(left === undefined || !canCompare ? {} : { action: { kind: 'compare', branch: left } }),
 });
 
 export const worldChangedBanner = (isRestored: boolean): Banner => ({

@@ -169,10 +169,12 @@ export class BranchHistory {
     if (info === undefined) return;
     store.setState({ hasActed: info.journal.length > 0 });
     const { engine } = store.getState();
-    const canCompare = exists(previous) && permits(store.getState(), 'compare');
+    const canCompare = permits(store.getState(), 'compare');
     const hasSwitched = isSwitchInMenu({ branch: previous, branches: before }, store.getState());
     if (engine !== 'starting' && engine !== 'restarting' && hasSwitched)
-      showBanner(store, branchSwitchedBanner(info.name, canCompare ? previous : undefined));
+      showBanner(store, branchSwitchedBanner(info.name, exists(previous) ? previous : undefined, canCompare));
+    // The banner may point to the branch that is gone.
+    else if (before.some(({ id }) => !exists(id))) dismissBanner(store, 'branch');
     saver.saveSoon(false);
     const { compare } = store.getState();
     if (compare !== null && (!exists(compare) || compare === current)) this.compare(null);

@@ -7,12 +7,12 @@ import { Button, IconButton } from '../../kit/button.tsx';
 import { Chip } from '../../kit/chip.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
-import { formatClock } from '../../kit/template.ts';
 import { topologyOf } from '../../cluster-model/components/topology.ts';
 import { SessionProvider, useFaults, useSession, useSessionState } from '../../session/hooks.ts';
 import { openReadOnlyView } from '../../session/read-only-view.ts';
 import { describeFault } from '../../narration/fault-labels.ts';
 import { LostRequests, useHasRequests } from '../../widgets/lost-requests/lost-requests.tsx';
+import { useBranchOrigin } from '../transport/branch-menu.tsx';
 import { BranchFaultImpact } from './branch-fault-impact.tsx';
 import css from './compare.module.css';
 import { type MapDifference, mapDifferencesAt } from './differences.ts';
@@ -193,11 +193,7 @@ function Head({ side, between, children }: HeadProps) {
   const session = useSession();
   const { letter, branch, view } = side;
   const current = useSessionState((state) => state.branch === branch.id);
-  const parent = useSessionState((state) => state.branches.find((known) => known.id === branch.parent)?.name);
-  const origin =
-    parent === undefined
-      ? t('transport.branch.first')
-      : t('transport.branch.from', { parent, clock: formatClock(branch.forkAtUs) });
+  const origin = useBranchOrigin()(branch);
   return (
     <header className={css.head}>
       <span className={css.letter} aria-hidden>
