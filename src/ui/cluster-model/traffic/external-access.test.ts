@@ -62,6 +62,14 @@ test('a Pod is reached through the Service before it', () => {
   });
 });
 
+test('a Pod is exposed at the port that it declares', () => {
+  const object = { metadata: { name: 'api' }, spec: { containers: [{ ports: [{ containerPort: 8080 }] }] } };
+  const trace = traceWith({ atUs: AT, key: 'pods/default/api', object });
+  expect(externalAccessTo(trace, AT, pod('api'))).toMatchObject({
+    remedy: 'kubectl expose pod api --port=8080 --type=NodePort',
+  });
+});
+
 test('nobody outside reaches a ClusterIP, and a command changes that', () => {
   const trace = traceWith(service('inner', 0), service('web', 30_080));
   const inner = { kind: 'object', id: 'services/default/inner' } as const;

@@ -9,6 +9,7 @@ import {
   servicesAt,
   type ServiceView,
 } from '../../trace/traffic/services.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
 import { isAboutAddOn } from '../../../kube/relations/app.ts';
 
 /** How external clients reach the selection. */
@@ -32,6 +33,9 @@ const OWN = 'services/default/kubernetes';
 
 const nodePortOf = ({ ports }: ServiceView): number =>
   ports.find(({ nodePort }) => nodePort > 0)?.nodePort ?? 0;
+
+const portOf = (pod: Pod | undefined): number =>
+  pod?.spec.containers.flatMap(({ ports = [] }) => ports)[0]?.containerPort ?? 80;
 
 const inNamespace = (namespace: string): string => (namespace === 'default' ? '' : ` -n ${namespace}`);
 
@@ -119,7 +123,8 @@ export function externalAccessTo(
     const before = services.find((service) => endpointsAt(trace, us, service).some(({ pod }) => pod === id));
     if (before !== undefined) return accessToService(trace, us, before);
     const [, namespace = '', name = ''] = id.split('/');
-    const remedy = `kubectl expose pod ${name}${inNamespace(namespace)} --port=80 --type=NodePort`;
+    const port = portOf(trace.objectAt(id, us)?.object as Pod | undefined);
+    const remedy = `kubectl expose pod ${name}${inNamespace(namespace)} --port=${port} --type=NodePort`;
     return { kind: 'closed', name: `Pod ${name}`, remedy };
   }
   const own = services.filter((service) => !isAboutAddOn(service));

@@ -71,3 +71,8 @@ test('where somebody has them nothing is missed', async () => {
   expect((await after('cloud', ADDRESS, ...LOOK_UP)).missing).toBeNull();
   expect((await after('ingress', ['kubectl apply -f a.yaml', INGRESS])).missing).toBeNull();
 });
+
+test('a wrong version of a route does not mean that the Gateway API is missing', async () => {
+  const route = ROUTE.replace('k8s.io/v1', 'k8s.io/v9');
+  expect((await after('ingress', ['kubectl apply -f a.yaml', route])).missing).toBeNull();
+});

@@ -60,9 +60,12 @@ function objectSearch(): (trace: TraceWindow, us: number) => readonly MissingPar
   };
 }
 
+const GATEWAY_CRD = 'customresourcedefinitions.apiextensions.k8s.io/gateways.gateway.networking.k8s.io';
 const NO_KIND = /no matches for kind "(\w+)" in version "gateway\.networking\.k8s\.io\//;
 
 function gateway(trace: TraceWindow, us: number): readonly MissingPart[] {
+  // The error stays in the terminal after the CRDs are installed, and a wrong version causes it too.
+  if (trace.objectAt(GATEWAY_CRD, us) !== undefined) return [];
   return TERMINALS.flatMap((source) =>
     trace
       .logsOf(source, us)
