@@ -26,7 +26,7 @@ interface PodOrNode {
 const holds: Readonly<Record<PauseCondition, (trace: TraceWindow, event: TraceEvent) => boolean>> = {
   'pod-pending': (trace, event) => becomes(trace, event, 'pods/', (pod) => pod.status?.phase === 'Pending'),
   'pod-running': (trace, event) => becomes(trace, event, 'pods/', (pod) => pod.status?.phase === 'Running'),
-  'not-ready': (trace, event) => becomes(trace, event, 'nodes/', isNotReady),
+  'not-ready': (trace, event) => becomes(trace, event, 'nodes/', isNotReady) && wasReady(trace, event),
   election: (_, event) => event.kind === 'phase' && event.chart === 'raft-role' && event.to === 'Candidate',
   conflict: (_, event) => isAnswer(event) && event.verb === '409',
   error: (_, event) => isAnswer(event) && Number(event.verb) >= 400,
@@ -69,6 +69,11 @@ function becomes(
 const isObject = (object: unknown): object is PodOrNode => typeof object === 'object' && object !== null;
 
 /** A Node that has just registered is not Ready yet, and that is no news. */
+function wasReady(trace: TraceWindow, event: TraceEvent): boolean {
+  const before = event.kind === 'object' && trace.objectAt(event.key, event.atUs - 1)?.object;
+  return isObject(before) && readyCondition(before)?.status === 'True';
+}
+
 function isNotReady(node: PodOrNode): boolean {
   const ready = readyCondition(node);
   return ready?.status === 'False' || ready?.status === 'Unknown';

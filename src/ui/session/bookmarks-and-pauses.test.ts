@@ -78,6 +78,7 @@ test('time stands still where something begins that is waited for, and nowhere e
         from: 'Follower',
         to: 'Candidate',
       },
+      stored(8, 80, 'nodes/just-registered'),
     ],
     viewStates: [],
     objects: [
@@ -86,6 +87,7 @@ test('time stands still where something begins that is waited for, and nowhere e
       { atUs: 20, key: 'pods/default/web', object: pod('Running') },
       { atUs: 30, key: 'pods/default/web', object: pod('Running') },
       { atUs: 60, key: 'nodes/node-1', object: node('Unknown') },
+      { atUs: 80, key: 'nodes/just-registered', object: node('False') },
     ],
     faults: [],
     frontierUs: 100,
