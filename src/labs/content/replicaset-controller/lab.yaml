@@ -53,8 +53,13 @@ checks:
       - { object: configmaps/orrery-extensions/*, labels: { kube-orrery.example/kind: controller } }
 
 solutions:
+  # It replaces all of reconcile, because the student has usually edited it before opening this hint.
   - - &body |
       cat > body.txt <<'EOF'
+      export function reconcile({ namespace, name }, api) {
+        const rs = api.get('ReplicaSet', namespace, name)
+        if (!rs || rs.metadata.deletionTimestamp) return
+
         const pods = api.uncached
           .list('Pod', { namespace, owner: rs })
           .filter((pod) => !pod.metadata.deletionTimestamp)
@@ -63,12 +68,17 @@ solutions:
         const metadata = { ...template.metadata, namespace, generateName: name + '-', ownerReferences }
         for (let n = pods.length; n < replicas; n++) api.create({ kind: 'Pod', metadata, spec: template.spec })
         for (const pod of pods.slice(replicas)) api.delete(pod)
+
+        reportStatus(rs, pods, api)
+      }
+
       EOF
     - &load |
-      { head -4 replicas.js; cat body.txt; tail -n +7 replicas.js; } > new.txt
+      { cat body.txt; sed -n '/^function reportStatus/,$p' replicas.js; } > new.txt
       mv new.txt replicas.js
       orrery load replicas.js
-  - - *body
+  - - sed -i '5i if (rs.spec.replicas > 0) {\nconsole.log(name)\n}' replicas.js
+    - *body
     - sed -i 's/api.uncached/api/' body.txt
     - *load
 cheats:
