@@ -46,7 +46,7 @@ faults:
   suspended:
     set: { suspend: 'true' }
     fixed: { object: cronjobs.batch/<<ns>>/<<app>>, lacks: { spec.suspend: true } }
-    clue: { run: kubectl -n <<ns>> get cronjobs, prints: 'True' }
+    clue: { run: kubectl -n <<ns>> get cronjobs, prints: [<<app>>, 'True'] }
     solutions:
       - |
         kubectl -n <<ns>> patch cronjob <<app>> -p '{"spec":{"suspend":false}}'

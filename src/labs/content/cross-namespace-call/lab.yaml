@@ -62,7 +62,7 @@ faults:
   policy:
     set: { namespaces: 'null' }
     lesson: default-denied
-    clue: { run: kubectl -n <<other>> describe networkpolicy, prints: app=cart }
+    clue: { run: kubectl -n <<other>> describe networkpolicy, prints: 'PodSelector: app=cart' }
     solutions:
       - |
         kubectl -n <<other>> patch networkpolicy payment --type=json \

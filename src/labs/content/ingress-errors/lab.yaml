@@ -60,7 +60,7 @@ cheats:
 faults:
   class:
     set: { class: [traefik, public] }
-    clue: { run: kubectl -n <<ns>> get ingress, prints: <<class>> }
+    clue: { run: kubectl -n <<ns>> get ingress, prints: [<<class>>, <<ns>>.example.com] }
   exact:
     set: { path-type: Exact }
     clue: { run: kubectl -n <<ns>> get ingress shop -o yaml, prints: 'pathType: Exact' }

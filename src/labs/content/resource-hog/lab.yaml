@@ -78,7 +78,7 @@ cheats:
 faults:
   cpu:
     set: { script: exec stress --cpu 3 }
-    clue: { run: kubectl -n <<ns>> top pods, prints: <<hog>>-*m*Mi }
+    clue: { run: kubectl -n <<ns>> top pods, prints: [CPU(cores), <<hog>>-] }
   memory:
     set: { script: exec stress --vm 1 --vm-bytes 5G }
-    clue: { run: kubectl -n <<ns>> top pods, prints: <<hog>>-*m*Mi }
+    clue: { run: kubectl -n <<ns>> top pods, prints: [CPU(cores), <<hog>>-] }

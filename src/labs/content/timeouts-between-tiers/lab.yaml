@@ -54,7 +54,7 @@ checks:
 faults:
   dns:
     set: { dns-protocol: TCP }
-    clue: { run: kubectl -n <<ns>> describe networkpolicy cart, prints: 53/TCP }
+    clue: { run: kubectl -n <<ns>> describe networkpolicy cart, prints: 'To Port: 53/TCP' }
     solutions:
       - |
         kubectl -n <<ns>> patch networkpolicy cart --type=json \
@@ -68,7 +68,7 @@ faults:
           PAYMENT_URL=http://$(kubectl -n <<ns>> get service payment -o jsonpath={.spec.clusterIP})
   port:
     set: { port: 80 }
-    clue: { run: kubectl -n <<ns>> describe networkpolicy cart, prints: ' 80/TCP' }
+    clue: { run: kubectl -n <<ns>> describe networkpolicy cart, prints: 'To Port: 80/TCP' }
     solutions:
       - |
         kubectl -n <<ns>> patch networkpolicy cart --type=json \

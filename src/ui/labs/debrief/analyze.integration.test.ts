@@ -119,3 +119,26 @@ test('a save belongs to its editor, although the next command starts at the same
   const { lines } = await debrief(variantWith('probe').lab, steps, false, 2);
   expect(lines.map((line) => line.split(': ')[1])).toEqual(['changed notes', 'failed']);
 });
+
+test('a query that answers with its exit code has not failed', async () => {
+  const { lab, ns } = variantWith('probe');
+  const { lines } = await debrief(lab, [
+    `kubectl auth can-i delete pods --as=system:serviceaccount:${ns}:default`,
+    'kubectl create configmap new --dry-run=client -o yaml > new.yaml',
+    'kubectl diff -f new.yaml',
+    'kubectl diff -f missing.yaml',
+  ]);
+  expect(lines.map((line) => line.split(': ')[1])).toEqual(['read', 'ran', 'read', 'failed']);
+});
+
+test.each([
+  ['timeouts-between-tiers', 'port', 'kubectl get services -A'],
+  ['cross-namespace-call', 'policy', 'kubectl get pods -A --show-labels'],
+  ['resource-hog', 'cpu', 'kubectl describe nodes'],
+])('in %s with the fault %s, `%s` does not show the cause', async (id, fault, line) => {
+  const own = (await loadLabSource(id)) as LabSource;
+  const labs = [0, 1, 2].map((seed) => readLab(own, seed).lab as Lab);
+  const lab = labs.find(({ problems }) => problems[0]?.id === fault) as Lab;
+  const { lines } = await debrief(lab, [line, lab.problems[0]?.clue?.line ?? '']);
+  expect(lines.map((one) => one.split(': ')[1])).toEqual(['read', 'revealed']);
+});

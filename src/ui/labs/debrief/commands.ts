@@ -45,9 +45,12 @@ export function writesByRoot(trace: TraceWindow, fromUs: number, toUs: number): 
 /** `deployments.apps/shop/web` becomes `deployments/web`. */
 export const shortKeyOf = (key: string): string => key.replace(/[./].*\//, '/').replace(/\.[^/]*\//, '/');
 
+/** For these, an exit code other than 0 is an answer: "no", "it differs" or "inactive". */
+const ANSWERS_WITH_EXIT_CODE = /^(auth can-i|diff|systemctl (status|is-.*))$/;
+
 /** An error message can be the last thing in a pipeline that still exits with 0. */
-const hasFailed = ({ exit, output }: TerminalCommand): boolean =>
-  (exit !== null && !['0', INTERRUPTED].includes(exit.text)) ||
+const hasFailed = ({ exit, output }: TerminalCommand, { text: name }: CommandLabel): boolean =>
+  (exit !== null && !['0', INTERRUPTED].includes(exit.text) && !ANSWERS_WITH_EXIT_CODE.test(name)) ||
   output.some(({ stream, text }) => stream === 'stderr' && /^(error: |Error from server)/.test(text));
 
 export function terminalCommands(
@@ -89,7 +92,7 @@ export function terminalCommands(
       label,
       actsAtUs: save?.atUs ?? prompt.atUs,
       output,
-      hasFailed: hasFailed(command),
+      hasFailed: hasFailed(command, label),
       changed: file ?? (key === undefined ? (confirmed ?? '') : shortKeyOf(key)),
       isExternal: false,
     };
