@@ -132,6 +132,16 @@ const STORIES: Readonly<Partial<Record<Name, RegExp>>> = {
   'off-then-scale-up': /\nA new Pod starts on another node.*replaces 1 Pod.*\[waits\]$/,
   'off-then-scale-early': /\n2 application Pods tolerate.*\n2 new Pods start.*\[waits\]$/,
   'off-then-scale-down': /no Pod is left to evict.*\[waits\]$/,
+  'scale-while-off': /\nPod \w+ is on a node whose kubelet does not respond.*\[waits\]$/,
+  'run-while-off': /\nPod web is on a node whose kubelet does not respond.*\[waits\]$/,
+  'name-of-terminating-pod': /409\. \| That object is still being deleted.*\[refused\]$/,
+  'delete-removed-node': /\nkubectl deletes Node node-2(?!.*remains).*machine was.*\[done\]$/,
+  'expose-without-controllers': /\nService api is stored.*no controller acts on it.*\[waits\]$/,
+  'scheduler-after-controllers': /\n(?!.*still create).*No controller is working.*\[waits\]$/,
+  'add-node-without-scheduler': /a Pod is still Pending.*scheduler .*not working.*\[waits\]$/,
+  'off-after-kubelet': /^(?![^]*heartbeats go on)[^]*node-2 is down.*\[waits\]$/,
+  'power-on-cordoned': /still cordoned(?!.*(?:may use|back in service)).*\[done\]$/,
+  'repair-one-of-two': /another fault is still active.*\[waits\]$/,
   'delete-served-pod':
     /lists 2 ready.*mark it not ready[^]*lists 3 ready.*1 more is Ready \| list its address/,
 };

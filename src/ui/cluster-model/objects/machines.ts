@@ -15,6 +15,11 @@ export function isRemovedAt(trace: TraceWindow, us: number, machine: string): bo
   return last !== undefined && machineChangeOf(last) === 'taken';
 }
 
+/** Nothing runs on the machine. */
+export const isOffAt = (trace: TraceWindow, us: number, machine: string): boolean =>
+  trace.faultsAt(us).some(({ fault }) => fault.kind === 'power-off' && fault.machine === machine) ||
+  isRemovedAt(trace, us, machine);
+
 /** The cluster cannot hear the node's kubelet, whatever the stored Node says. */
 export const isSilentAt = (trace: TraceWindow, us: number, node: string): boolean =>
   isKubeletUnreachable(trace, us, `kubelet/${node}`) || isRemovedAt(trace, us, node);

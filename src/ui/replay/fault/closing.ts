@@ -192,13 +192,20 @@ function leaderView(incident: Incident, { us }: Impact, t: Translate): View {
   };
 }
 
+/** The scheduler's Outcome says that the controllers still create Pods, so theirs comes first. */
+function withFirstObstacle(impact: Impact): Impact {
+  const control = impact.outages.find(({ need }) => need === 'control');
+  return control && impact.outage?.need === 'schedule' ? { ...impact, outage: control } : impact;
+}
+
 export function closingShot(
   incident: Incident,
-  given: Impact,
+  last: Impact,
   app: App | undefined,
   shots: readonly Shot[],
   t: Translate,
 ): Shot {
+  const given = withFirstObstacle(last);
   const lanes = closingLanesOf(given, shots, t);
   const slow = shots.map(({ picture }) => picture as View).find(({ gauge }) => gauge === 'latency');
   const isAbsorbed = given.harmless === 'slower' && (lanes.length > 0 || !slow);

@@ -9,7 +9,7 @@ import { machineFaultOn, partFaultOn } from '../../cluster-model/components/part
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { isRemovedAt } from '../../cluster-model/objects/machines.ts';
+import { isOffAt, isRemovedAt } from '../../cluster-model/objects/machines.ts';
 import { nodeOf, partsWith, type Role, roleOf } from './roles.ts';
 
 /** In the order in which a request needs them. */
@@ -126,7 +126,9 @@ export class Health {
       this.#trace.viewStateAt(part, this.#us) !== undefined &&
       (!this.#present().has(part) || !this.works(part));
     const prefix = `process/${nodeName}/${key.slice('pods/'.length)}`;
-    return this.#isOff(nodeName) || containers.some(({ name }) => hasEnded(`${prefix}/${name}`));
+    return (
+      isOffAt(this.#trace, this.#us, nodeName) || containers.some(({ name }) => hasEnded(`${prefix}/${name}`))
+    );
   }
 
   /** By the runtime's account. Containers outlive a runtime that is down, and then the record is the last account. */
@@ -168,7 +170,7 @@ export class Health {
       client: () => this.reaches(KUBECTL),
       control: () => isLed('controllers'),
       schedule: () => here('scheduler').length === 0 || isLed('scheduler'),
-      power: () => !this.#isOff(node),
+      power: () => !isOffAt(trace, us, node),
       pods: () =>
         trace.objectsAt(us, 'pods/').every(({ key, object }) => {
           const pod = object as Pod;
@@ -180,13 +182,6 @@ export class Health {
       policy: () => programs('policy'),
     };
     return tests[need]();
-  }
-
-  #isOff(machine: string): boolean {
-    return (
-      partFaultOn(this.#trace, this.#us, `kubelet/${machine}`) === 'power-off' ||
-      isRemovedAt(this.#trace, this.#us, machine)
-    );
   }
 
   #isLinked(a: PartId, b: PartId): boolean {

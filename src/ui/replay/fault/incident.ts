@@ -136,7 +136,7 @@ function partsOf(trace: TraceWindow, us: number, fault: Fault): readonly PartId[
 }
 
 /** Its kubelet cannot be reached or its runtime does not answer, so its Pods will be evicted. */
-const isOutOfService = (trace: TraceWindow, us: number, node: string): boolean =>
+export const isOutOfService = (trace: TraceWindow, us: number, node: string): boolean =>
   isSilentAt(trace, us, node) ||
   trace.faultsAt(us).some(({ fault }) => {
     const hit = fault.kind === 'stop' || fault.kind === 'crash' || fault.kind === 'pause' ? fault.part : '';

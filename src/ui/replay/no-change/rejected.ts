@@ -168,8 +168,15 @@ function whatOf({ cause, stage }: Rejection, field: string): Named<'what'> {
 const missesClusterScoped = ({ call, cause }: Rejection): boolean =>
   cause === 'missing' && (call.attributes.namespace === '' || missingKindOf(call) === 'Namespace');
 
-function whyOf(group: readonly Rejection[], chain: readonly ChainLink[], { isProduced }: Sent): Named<'why'> {
-  const [{ cause }] = group as [Rejection];
+function whyOf(
+  group: readonly Rejection[],
+  chain: readonly ChainLink[],
+  { isProduced }: Sent,
+  cluster: Snapshot,
+): Named<'why'> {
+  const [{ call, cause }] = group as [Rejection];
+  if (cause === 'exists' && cluster.get(call.request.subject)?.metadata.deletionTimestamp)
+    return 'rejected.terminating';
   if (group.every(missesClusterScoped)) return 'rejected.missing.clusterScoped';
   if (chain[1]?.isMissing) return 'rejected.unbound';
   return isProduced && /required|invalid/.test(cause) ? 'rejected.produced' : `rejected.${cause}`;
@@ -225,7 +232,7 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
     stored: storedOf(call, cause, sent, cluster, t),
   };
   const typed = { name: client.value, command: command.prompt.text };
-  const why = isTolerated ? 'rejected.tolerated' : whyOf(group, chain, sent);
+  const why = isTolerated ? 'rejected.tolerated' : whyOf(group, chain, sent, cluster);
   const last = calls.at(-1) ?? call;
   return {
     atUs: (last.response ?? last.request).dueAtUs,

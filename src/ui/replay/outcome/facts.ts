@@ -9,6 +9,7 @@ import { countOf, factsOf as citedValuesOf, valuesOf, type Variables } from '../
 import { stored } from '../../../protocol/evidence.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Text } from '../../../protocol/text.ts';
+import { isRemovedAt } from '../../cluster-model/objects/machines.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { freedPodsOf } from '../../story/motions/freed-pod.ts';
 import { aliasOf } from '../../story/poses/fields.ts';
@@ -218,7 +219,10 @@ function deletionFacts(result: Result): readonly Fact[] {
   const names = [
     ['unowned', asked.every(isUnowned) && dependentsOf(asked, result).length === 0],
     ['replaced', asked.every(isPod) && successors.length === asked.length],
-    ['unregistered', isOne('Node')],
+    [
+      'unregistered',
+      isOne('Node') && !isRemovedAt(cluster.trace, cluster.us, asked[0]?.object.metadata.name ?? ''),
+    ],
     ['unexposed', isOne('Service') && pods > 0 && !writes.some(isPod)],
   ] as const;
   const name = names.find(([, applies]) => applies)?.[0] ?? 'deleted';

@@ -2,6 +2,7 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import { workersFirst } from '../../cluster-model/nodes/workers-first.ts';
+import { isRemovedAt } from '../../cluster-model/objects/machines.ts';
 import { counted, observedAll, stored } from '../../../protocol/evidence.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER, text, wrapped } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, type Size } from '../../diagram/geometry.ts';
@@ -341,13 +342,16 @@ function closedNode(
 ): Box {
   const { cluster, verdict, hasNamelessPods, t } = outcome;
   const inner = width - 2 * PADDING;
-  if (unregisteredOf(outcome).includes(name))
+  if (unregisteredOf(outcome).includes(name)) {
+    const remains = !isRemovedAt(cluster.trace, cluster.us, name);
+    const note = t(remains ? 'replay.outcome.machine' : 'replay.outcome.noMachine');
     return column(
       { ...nodeShape(name), padding: PADDING, gap: 6 },
       nodeTitle(name, scale.label, { lettersMax: 10 }),
-      agentBox(name, 'kubelet', 14),
-      linesBox(outcome.t('replay.outcome.machine'), inner, { size: scale.label, isBold: true }, { max: 3 }),
+      remains && agentBox(name, 'kubelet', 14),
+      linesBox(note, inner, { size: scale.label, isBold: true }, { max: 3 }),
     );
+  }
   const uids = new Set(podsOf(stage, outcome).map(uidOf));
   const view = foldedNodeView(cluster, name, (pod) => uids.has(uidOf(pod)), t);
   const released = releasedPodsOf(outcome);

@@ -18,7 +18,7 @@ import { type Cited, type Evidence, observedAll, stored } from '../../../protoco
 import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.ts';
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { isStranded } from '../../cluster-model/objects/machines.ts';
+import { isOffAt, isSilentAt, isStranded } from '../../cluster-model/objects/machines.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { isKarmadaControlPlane, isPropagated } from '../../narration/story/karmada.ts';
@@ -105,6 +105,7 @@ const TROUBLES = {
   unready: 'waiting',
   finalizer: 'waiting',
   stranded: 'waiting',
+  unheard: 'waiting',
   schedulerDown: 'waiting',
   controllersDown: 'waiting',
   paused: 'waiting',
@@ -162,6 +163,10 @@ const awaitsStoppedScheduler = ({ spec }: Pod, { cluster }: Result): boolean =>
   (spec.schedulerName ?? 'default-scheduler') === 'default-scheduler' &&
   isDown(cluster, 'kube-scheduler');
 
+/** A Ready Pod outlives its kubelet, but not its machine. */
+const isUnheard = (pod: Pod, { cluster: { trace, us } }: Result): boolean =>
+  (isPodReady(pod) ? isOffAt : isSilentAt)(trace, us, pod.spec.nodeName ?? '');
+
 function podTroubleOf(entry: KeyedObject, result: Result): Trouble['name'] | undefined {
   const pod = entry.object as Pod;
   const isOver = pod.status?.phase === 'Failed' && !result.writes.some(({ key }) => key === entry.key);
@@ -170,6 +175,7 @@ function podTroubleOf(entry: KeyedObject, result: Result): Trouble['name'] | und
   if (isFailing(pod)) return 'failing';
   if (newRestartsOf(entry, result) > 0) return 'restarted';
   if (isUnschedulable(pod)) return awaitsClaim(pod) ? 'unbound' : 'unschedulable';
+  if (isUnheard(pod, result)) return 'unheard';
   if (isPodReady(pod)) return undefined;
   if (awaitsStoppedScheduler(pod, result)) return 'schedulerDown';
   return pod.status?.phase === 'Running' ? 'unready' : 'ongoing';
@@ -252,7 +258,7 @@ function mismatchOf(service: KeyedObject, { cluster, t }: Result): string {
 function messageOf(trouble: Trouble, result: Result): string {
   const [{ object, name }, { cluster }] = [trouble, result];
   if (
-    /^(?:ongoing|stranded|schedulerDown|controllersDown|paused|restarted|propagating|unpropagated)$/.test(
+    /^(?:ongoing|stranded|unheard|schedulerDown|controllersDown|paused|restarted|propagating|unpropagated)$/.test(
       name,
     )
   )
@@ -316,7 +322,7 @@ function unreadyWhyOf({ object: { metadata } }: Trouble, { cluster }: Result): N
 
 /** One container may wait for its probe while another has failed. */
 function matchingCauseOf(trouble: Trouble, result: Result): Cause | undefined {
-  const found = trouble.object.kind === 'Pod' ? causeOf(trouble, result) : undefined;
+  const found = isPod(trouble) && trouble.name !== 'unheard' ? causeOf(trouble, result) : undefined;
   return found?.name === 'unready' && TROUBLES[trouble.name] === 'failed' ? undefined : found;
 }
 
@@ -328,10 +334,13 @@ function troubleCaptionOf(
   const [trouble] = all;
   const { name, key, object, reason } = trouble;
   const topic = cause && cause.name !== 'unready' ? (`cause.${cause.name}` as const) : name;
+  // Without its controller, a Service gets no endpoints, whatever its selector matches.
+  const isUnlisted = name === 'endpoints' && isDown(result.cluster, 'kube-controller-manager');
+  const why = isUnlisted ? 'controllersDown' : topic;
   return (
     pendingCaptionOf(all, result) ?? [
       `outcome.${topic}`,
-      topic === 'unready' ? unreadyWhyOf(trouble, result) : `outcome.${topic}`,
+      topic === 'unready' ? unreadyWhyOf(trouble, result) : `outcome.${why}`,
       citedValuesOf({ kind: object.kind, name: titleOf(object), reason }, stored(key, object)),
     ]
   );

@@ -199,5 +199,19 @@ export const IMPROVISATIONS = {
   'off-without-room': { moves: [FULL, OFF] },
   'remove-then-delete-node': { moves: [API, REMOVE, 70, 'kubectl delete node node-2'], told: 1 },
   'off-then-scale-down': { moves: [API, OFF, 100, 'kubectl scale deployment api --replicas=2'], told: 1 },
+  'scale-while-off': { moves: [API, OFF, 2, 'kubectl scale deployment api --replicas=4'] },
+  'run-while-off': { moves: [OFF, 2, pinned('web')] },
+  'name-of-terminating-pod': {
+    moves: [pinned('web'), OFF, 2, 'kubectl delete pod web --wait=false', pinned('web')],
+  },
+  'delete-removed-node': { moves: [REMOVE, 2, 'kubectl delete node node-2'] },
+  'expose-without-controllers': { moves: [API, 'stop kube-controller-manager', 2, NODE_PORT] },
+  'scheduler-after-controllers': { moves: [API, 'stop kube-controller-manager', 2, 'stop kube-scheduler'] },
+  'add-node-without-scheduler': { moves: ['stop kube-scheduler', 2, STRAY, 2, ADD] },
+  'off-after-kubelet': { moves: [API, 'stop kubelet/node-2', 2, OFF] },
+  'power-on-cordoned': { moves: ['kubectl cordon node-2', OFF, 70, 'heal'] },
+  'repair-one-of-two': {
+    moves: ['cut kernel/node-1 kernel/node-2', 2, 'stop kubelet/node-3', 2, { kind: 'heal', fault: 1 }],
+  },
   'delete-served-pod': { moves: [API, NODE_PORT, deleteOn('node-1')] },
 } as const satisfies Record<string, Improvisation>;

@@ -13,7 +13,7 @@ import { machineChangeOf } from '../../../cluster-model/objects/machines.ts';
 import { Health } from '../health.ts';
 import { type Change, changedCountOf, changesOf, matching } from '../node-reactions.ts';
 import { writesOf } from '../observed.ts';
-import { nodeChangesOf, SETTLE_IN_US } from './changes.ts';
+import { isCordonedAt, nodeChangesOf, SETTLE_IN_US } from './changes.ts';
 import { readyUsOf, recoverySteps } from './recovery-steps.ts';
 import { returnSteps } from './return-steps.ts';
 import { podsAt, type Site } from './site.ts';
@@ -82,7 +82,10 @@ function joinedStep(site: Site, atUs: number): Step {
 function closingStep(site: Site, atUs: number): Step {
   const { trace, node } = site;
   const [script, { bound, started }] = [new Script(site), takenOf(site)];
-  const left = podsAt(trace, atUs).filter(({ object }) => isUnschedulable(object) && !isSystemObject(object));
+  const isStopped = new Health(trace, atUs).outages([]).some(({ need }) => need === 'schedule');
+  // A stopped scheduler marks no Pod as unschedulable.
+  const waits = (pod: Pod) => (isStopped ? !pod.spec.nodeName : isUnschedulable(pod));
+  const left = podsAt(trace, atUs).filter(({ object }) => waits(object) && !isSystemObject(object));
   const stage = { records: [nodeKeyOf(node), ...keysOf([...bound, ...left])], written: keysOf(bound) };
   const when = ['outcome', atUs] as const;
   const pending = countOf(left.map(({ key, object }) => stored(key, object)));
@@ -94,7 +97,6 @@ function closingStep(site: Site, atUs: number): Step {
     const params = { n: changedCountOf(bound), pending };
     return script.step('taken-in', when, stage, ['taken-in', left.length > 0 ? 'warning' : 'good'], params);
   }
-  const isStopped = new Health(trace, atUs).outages([]).some(({ need }) => need === 'schedule');
   return left.length > 0
     ? script.step('no-help', when, stage, ['no-help', 'warning'], { pending, isStopped })
     : joinedStep(site, atUs);
@@ -127,7 +129,7 @@ export function arrivalSteps(site: Site): readonly Step[] {
   const lastUs = Math.max(readyUs ?? 0, (steps.at(-1) as Step).atUs);
   const endUs = Math.min(site.endUs, lastUs + SETTLE_IN_US);
   if (taking.length > 0 || (isNew && readyUs !== undefined)) return [...steps, closingStep(site, endUs)];
-  return readyUs === undefined ? steps : [...steps, ...returnSteps(site, endUs)];
+  return readyUs === undefined || isCordonedAt(site, endUs) ? steps : [...steps, ...returnSteps(site, endUs)];
 }
 
 /** The scheduler's new attempt for the first Pod that the node takes, as its close-up. */

@@ -31,6 +31,9 @@ export const taintOf = (node: Node | undefined): string | undefined =>
 export const isTaintedAt = ({ trace, node }: Site, us: number): boolean =>
   taintOf(trace.objectAt(nodeKeyOf(node), us)?.object as Node | undefined) !== undefined;
 
+export const isCordonedAt = ({ trace, node }: Site, us: number): boolean =>
+  (trace.objectAt(nodeKeyOf(node), us)?.object as Node | undefined)?.spec?.unschedulable === true;
+
 /** The Node's first change of each kind. */
 export function nodeChangesOf(site: Site): Readonly<Record<NodeChange, Change<Node> | undefined>> {
   const changes = changesOf<Node>(site, 'nodes/').filter(({ key }) => key === nodeKeyOf(site.node));

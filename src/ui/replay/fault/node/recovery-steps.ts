@@ -10,7 +10,7 @@ import { Health } from '../health.ts';
 import { changedCountOf, leaseKeyOf } from '../node-reactions.ts';
 import { versionAt } from '../versions.ts';
 import { areEqual } from '../view.ts';
-import { nodeChangesOf, podChangesOf, SETTLE_IN_US } from './changes.ts';
+import { isCordonedAt, nodeChangesOf, podChangesOf, SETTLE_IN_US } from './changes.ts';
 import type { Entry, Site } from './site.ts';
 import { keysOf, nodeKeyOf, Script, type Step } from './stage.ts';
 
@@ -143,26 +143,31 @@ function holdSteps(site: Site): readonly Step[] {
   return [script.step('holds', ['recovery', endUs], stage, ['holds', 'warning'])];
 }
 
-export function recoverySteps(site: Site): readonly Step[] {
+function readySteps(site: Site): readonly Step[] {
   const [script, readyUs] = [new Script(site), readyUsOf(site)];
+  if (readyUs === undefined) return [];
   const written = [nodeKeyOf(site.node), ...keysOf(podChangesOf(site).resumed)];
   // A new Node may be Ready from its creation.
   const isNew = nodeChangesOf(site).ready?.before === undefined;
+  const isCordoned = isCordonedAt(site, readyUs);
   const stage = {
     calls: [script.call('agent', 'apiserver', 'status'), script.call('controllers', 'apiserver', 'untaint')],
     records: isNew ? [...written, ...keysOf(site.waiting)] : [leaseKeyOf(site.node), ...written],
     written,
     controller: { name: script.label('node-controller'), note: script.note('cleared', 'good') },
-    scheduler: script.note('may-use', 'good'),
+    scheduler: isCordoned ? script.note('avoids', 'warning') : script.note('may-use', 'good'),
   };
-  const steps = [
-    ...listSteps(site, readyUs === undefined),
-    ...podSteps(site),
-    ...(readyUs
-      ? [script.step(isNew ? 'admitted' : 'ready', ['recovery', readyUs], stage, ['back', 'good'])]
-      : []),
-    ...holdSteps(site),
+  const when = ['recovery', readyUs] as const;
+  return [
+    isCordoned
+      ? script.step('cordoned', when, stage, ['cordoned', 'good'])
+      : script.step(isNew ? 'admitted' : 'ready', when, stage, ['back', 'good']),
   ];
+}
+
+export function recoverySteps(site: Site): readonly Step[] {
+  const ready = readySteps(site);
+  const steps = [...listSteps(site, ready.length === 0), ...podSteps(site), ...ready, ...holdSteps(site)];
   return steps.length > 0 ? steps.toSorted((a, b) => a.atUs - b.atUs) : [heartbeatStep(site, false)];
 }
 

@@ -11,7 +11,7 @@ import { machineChangeOf } from '../../../cluster-model/objects/machines.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { Health, type Need } from '../health.ts';
-import type { Incident } from '../incident.ts';
+import { type Incident, isOutOfService } from '../incident.ts';
 import { changesOf, matching } from '../node-reactions.ts';
 import { wasSound } from '../pods.ts';
 import type { TrialKind } from '../predicted.ts';
@@ -122,6 +122,8 @@ export function siteOf(incident: Incident, t: Translate): Site | undefined {
   const { trace, action, fault, nodes, parts, role, count } = incident;
   const [subject, [node], us] = [subjectOf(incident), nodes, action.atUs - 1];
   if (subject === undefined || node === undefined || count > 1 || 'hop' in fault) return undefined;
+  // The steps of a site assume that nothing else has stopped its kubelet or its runtime.
+  if (isOutOfService(trace, incident.isRepair ? action.atUs : us, node)) return undefined;
   // A machine joins without the scheduler too.
   const isSpare = (need: Need) =>
     need === 'client' || (need === 'schedule' && machineChangeOf(action) === 'added');

@@ -96,14 +96,18 @@ export class Script {
     [verdict, tone]: readonly [Named<'verdict'>, Tone],
     given: Variables = {},
   ): Step {
-    const { node, action, t } = this.#site;
+    const { node, action, trace, t } = this.#site;
     const variables = { node: fact(node, observed(action)), ...given };
+    const n = trace.faultsAt(atUs).length;
     return {
       atUs,
       chapter,
       ...caption(name, variables),
       stage,
-      verdict: { text: t(`replay.node.${verdict}.verdict`, valuesOf(variables)), tone },
+      verdict:
+        verdict === 'recovered' && n > 0
+          ? { text: t('replay.fault.partly.verdict', { n }), tone: 'warning' }
+          : { text: t(`replay.node.${verdict}.verdict`, valuesOf(variables)), tone },
     };
   }
 }
