@@ -97,7 +97,7 @@ test('a comparison shows two branches at the same instant, and lists their diffe
   await expectOneInstant(page);
 
   await goToInstant(page, 13_000_000);
-  await expect(comparison.getByText('No differences')).toBeVisible();
+  await expect(comparison.getByText('Same components and Pods')).toBeVisible();
   await page.keyboard.press('ArrowRight');
   await expectOneInstant(page);
 
@@ -140,10 +140,17 @@ test('a comparison in the Playground draws both scenes, and highlights what diff
   await expect(a.locator('[data-lit]')).toHaveCount(0);
 });
 
-test('after a branch is deleted, the banner does not say that it is in the menu', async () => {
+async function deleteBranch(page: TestPage, answer = 'Delete this branch'): Promise<void> {
+  await chooseInBranchMenu(page, 'Delete this branch');
+  await page.getByRole('dialog').getByRole('button', { name: answer }).click();
+}
+
+test('a branch is deleted only after a question, and the banner does not say that it is in the menu', async () => {
   const page = await openWithFirstPod();
   await deletePodOnSecondBranch(page);
-  await chooseInBranchMenu(page, 'Delete this branch');
+  await deleteBranch(page, 'Cancel');
+  expect(page.session.state.branches).toHaveLength(2);
+  await deleteBranch(page);
   const banner = page.getByRole('status').filter({ hasText: 'Switched to branch main.' });
   await expect(banner).toBeVisible();
   await expect(banner).not.toContainText('branch menu');
@@ -155,7 +162,7 @@ test('a branch whose parent was deleted is not called the original in a comparis
   await page.finish(page.session.fork('third'));
   await page.finish(page.session.fork('fourth'));
   await chooseInBranchMenu(page, /^third/);
-  await chooseInBranchMenu(page, 'Delete this branch');
+  await deleteBranch(page);
   await chooseInBranchMenu(page, /^fourth/);
   await chooseInBranchMenu(page, 'Compare with main');
   await expect(comparisonOf(page).getByRole('region', { name: 'B · fourth' })).toContainText('forked from');

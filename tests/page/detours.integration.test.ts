@@ -90,6 +90,7 @@ test('deleting a fork of a lesson’s copy leads back to that copy', async () =>
   await expect(branchButton(page)).toContainText('mine 2 of 2');
   await branchButton(page).click();
   await page.getByRole('menuitem', { name: 'Delete this branch' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Delete this branch' }).click();
   await expect(branchButton(page)).toHaveCount(0);
   expect(page.session.state.branch).toBe(branch);
 });

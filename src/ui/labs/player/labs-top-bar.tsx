@@ -2,6 +2,7 @@ import { LogOut, Timer, Undo2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../kit/button.tsx';
+import { ConfirmDialog } from '../../kit/confirm-dialog.tsx';
 import { FileButton } from '../../kit/file-button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useIsPhone } from '../../kit/use-is-phone.ts';
@@ -18,7 +19,6 @@ import { RUN_KEY_PREFIX } from '../state/saved-runs.ts';
 import { useStorageFailure } from '../state/storage-warning.tsx';
 import { currentTask, isRunFinished, useLabs } from '../state/store.ts';
 import { triedRunKey } from '../state/tried-run.ts';
-import { ConfirmDialog } from './dialogs.tsx';
 import { formatTime } from './format-time.ts';
 import css from './player.module.css';
 

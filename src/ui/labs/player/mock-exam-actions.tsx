@@ -2,11 +2,11 @@
 import { ChevronLeft, ClipboardCheck, Ellipsis, Flag, RotateCcw } from 'lucide-react';
 import { useState } from 'react';
 import { Button, IconButton } from '../../kit/button.tsx';
+import { type Confirmation, ConfirmDialog } from '../../kit/confirm-dialog.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Menu, type MenuEntry } from '../../kit/menu.tsx';
 import { restartTask, showTask, toggleFlag } from '../state/actions.ts';
 import { type LabTask, labsStore, useLabs } from '../state/store.ts';
-import { type Confirmation, ConfirmDialog } from './dialogs.tsx';
 import { saveRunEntry } from './save-run-file.ts';
 import { finishRun } from './submit.ts';
 import css from './task-panel.module.css';

@@ -2,6 +2,7 @@ import { Columns2, GitBranch, PencilLine, Trash2 } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import type { BranchInfo } from '../../../protocol/update.ts';
 import { Button } from '../../kit/button.tsx';
+import { ConfirmDialog } from '../../kit/confirm-dialog.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Menu, type MenuEntry } from '../../kit/menu.tsx';
 import { Sheet } from '../../kit/sheet.tsx';
@@ -34,11 +35,22 @@ export function BranchMenu() {
   const branches = useListedBranches();
   const current = useSessionState((state) => state.branch);
   const [renaming, setRenaming] = useState(false);
+  const [isDeleting, setDeleting] = useState(false);
   const at = branches.findIndex((branch) => branch.id === current);
   const known = branches[at];
   const name = known?.name ?? t('transport.branch');
   const count = branches.length > 1 ? t('transport.branchOf', { at: at + 1, n: branches.length }) : '';
-  const lines = useLines(() => setRenaming(true));
+  const lines = useLines(
+    () => setRenaming(true),
+    () => setDeleting(true),
+  );
+  const remove = () => {
+    // The engine would continue on the session's first branch, which may be unlisted.
+    const next = branches.find(({ id }) => id !== current);
+    const first = session.state.branches.find(({ id }) => id !== current);
+    if (next !== undefined && first?.isUnlisted) session.switchBranch(next.id);
+    session.deleteBranch(current);
+  };
   return (
     <>
       <Menu label={t('transport.branch')} lines={lines} align="end" side="top">
@@ -52,24 +64,25 @@ export function BranchMenu() {
         name={name}
         onRename={(next) => session.renameBranch(current, next)}
       />
+      {isDeleting && (
+        <ConfirmDialog
+          title={t('transport.branch.delete')}
+          text={t('transport.branch.delete.confirm', { name })}
+          run={remove}
+          onClose={() => setDeleting(false)}
+        />
+      )}
     </>
   );
 }
 
 /** Switch to one, compare with one, rename or delete the current one. */
-function useLines(onRename: () => void): readonly MenuEntry[] {
+function useLines(onRename: () => void, onDelete: () => void): readonly MenuEntry[] {
   const t = useText();
   const session = useSession();
   const branches = useListedBranches();
   const current = useSessionState((state) => state.branch);
   const originOf = useBranchOrigin();
-  const remove = () => {
-    // The engine would continue on the session's first branch, which may be unlisted.
-    const next = branches.find(({ id }) => id !== current);
-    const first = session.state.branches.find(({ id }) => id !== current);
-    if (next !== undefined && first?.isUnlisted) session.switchBranch(next.id);
-    session.deleteBranch(current);
-  };
   return [
     { kind: 'label', id: 'switch', label: t('transport.branch.switch') },
     ...branches.map(
@@ -108,7 +121,7 @@ function useLines(onRename: () => void): readonly MenuEntry[] {
       label: t('transport.branch.delete'),
       icon: Trash2,
       disabled: branches.length < 2,
-      onSelect: remove,
+      onSelect: onDelete,
     },
   ];
 }
