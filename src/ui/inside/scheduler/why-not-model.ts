@@ -22,6 +22,10 @@ export interface ScoreDifference {
 
 export const gib = (bytes: number): string => `${(bytes / 1024 ** 3).toFixed(1)}Gi`;
 
+/** A small amount must not round to "0.0Gi". */
+const shortfall = (bytes: number): string =>
+  bytes < 1024 ** 3 ? `${Math.ceil(bytes / 1024 ** 2)}Mi` : gib(bytes);
+
 /** Where the two nodes differ, the greatest difference first. */
 export function scoreDifferencesOf(node: NodeRow, chosen: NodeRow): readonly ScoreDifference[] {
   return chosen.scores
@@ -109,7 +113,7 @@ function missingCapacity(node: NodeRow, pod: Pod): Sentence | undefined {
   const memory = asked.get('memory') ?? 0;
   const lacks: string[] = [];
   if (cpu > node.freeMilliCpu) lacks.push(`${cpu - node.freeMilliCpu}m CPU`);
-  if (memory > node.freeMemoryInBytes) lacks.push(gib(memory - node.freeMemoryInBytes));
+  if (memory > node.freeMemoryInBytes) lacks.push(shortfall(memory - node.freeMemoryInBytes));
   if (lacks.length === 0) return undefined;
   const room = `${node.freeMilliCpu}m CPU, ${gib(node.freeMemoryInBytes)}`;
   return { code: 'xray.why.room', params: { node: node.name, lacks: lacks.join(', '), room } };

@@ -192,7 +192,7 @@ function feedbackOf(t: Translate, subject: ScenePod, decision: Decision, guess: 
   const { nodes, chosen, tied } = decision;
   if (guess === chosen) return t('scene.guess.right', { guess });
   const guessed = nodes.find(({ name }) => name === guess);
-  if (guessed === undefined) return t('scene.guess.out', { guess, reason: t('scene.notChecked') });
+  if (guessed === undefined) return t('scene.guess.unchecked', { guess });
   const rejection = rejectionOf(t, guessed, subject.object);
   if (rejection !== undefined) return t('scene.guess.out', { guess, reason: rejection.title });
   if (tied.includes(guess)) return t('scene.guess.tie', { guess, node: chosen });
