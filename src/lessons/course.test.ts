@@ -47,7 +47,7 @@ const TERMS: readonly (readonly [step: string, en: Wording, chinese: Wording])[]
   ],
   ['requests-limits-oomkilled:memory-pressure', ['QoS', 'quality of service'], ['QoS', '服务质量']],
   ['persistent-volumes:where-data-lives', ['provisioner', 'creates volumes'], ['制备器', '创建卷']],
-  ['persistent-volumes:another-node', ['cordon', 'no new Pods'], ['封锁', '不再接收新 Pod']],
+  ['persistent-volumes:another-node', ['cordon', 'unschedulable'], ['封锁', '不可调度']],
   ['persistent-volumes:tied-to-a-node', ['affinity', 'nodes that can use it'], ['亲和性', '哪些节点能用']],
   ['persistent-volumes:tied-to-a-node', ['CSI', 'storage plugin'], ['CSI', '存储插件']],
   ['node-unplugged:when-is-it-missed', ['Lease', 'object with a timestamp'], ['Lease', '记录时间戳']],
