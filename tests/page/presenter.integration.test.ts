@@ -219,6 +219,18 @@ test('the clicker’s start key does not reload the page in Present', async () =
   expect(reloads()).toBe(false);
 });
 
+test('the short code names the step on screen after a command in the lesson', async () => {
+  const page = await openPage('/#node-unplugged:4', PROJECTOR);
+  await page.keyboard.press('p');
+  await promptOf(page).getByRole('button', { name: 'Terminal' }).click();
+  await runInTerminal(page, 'kubectl get nodes');
+  await expect(page.getByText(/^Step 4 of/)).toBeVisible();
+  await button(page, 'Tools').click();
+  await button(page, 'Share this moment').click();
+  await expect(page.getByText(/^node-unplugged:/)).toHaveText('node-unplugged:4');
+  await expect(page.getByText(/^Opens this cluster/)).toContainText(/ at \d+\.\d{3} s,/);
+});
+
 test('the Playground leads back to the lesson without leaving Present', async () => {
   const page = await openPage('/#it-comes-back:3', PROJECTOR);
   await page.keyboard.press('p');

@@ -1,9 +1,8 @@
 /** The session's current position in its lesson. */
-import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
-import { followLesson } from '../../lessons/format/follow-lesson.ts';
 import { lessonOf } from '../../ui/session/place.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { loadAnyLesson, customLessons } from '../../ui/lesson-state/custom-lessons.ts';
+import { lessonNarrationOf } from '../../ui/lesson-state/lesson-narration.ts';
 import type { StepReference } from './step-reference.ts';
 
 interface InLesson {
@@ -23,7 +22,7 @@ export async function currentLessonPosition(session: Session): Promise<InLesson>
   const id = lessonOf(session.state);
   const lesson = id === null ? undefined : await loadAnyLesson(id);
   if (lesson === undefined) return { place: null, branch: '', page, needsFile: false };
-  const { moments } = followLesson(lesson, BOOT_UNTIL_US)(session.wholeTrace);
+  const { moments } = lessonNarrationOf(lesson).progress(session.wholeTrace);
   const step = moments.filter(({ atUs }) => atUs <= session.playhead.us).length;
   const from = customLessons().find(({ card }) => card.id === lesson.id)?.from;
   return {

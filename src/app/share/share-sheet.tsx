@@ -4,7 +4,6 @@ import { Button } from '../../ui/kit/button.tsx';
 import { useText } from '../../ui/kit/i18n.ts';
 import { saveFile } from '../../ui/kit/save-file.ts';
 import { Sheet } from '../../ui/kit/sheet.tsx';
-import { formatClock } from '../../ui/kit/template.ts';
 import { useSession, useSessionState } from '../../ui/session/hooks.ts';
 import { showLinkError, linkErrorOf } from '../../ui/session/open-moment.ts';
 import { copyText } from '../../ui/kit/copy-text.ts';
@@ -102,8 +101,8 @@ function ThisMoment({ onProblem }: { readonly onProblem: () => void }) {
 function What({ shared: { atUs, acts } }: { readonly shared: ShareData }) {
   const t = useText();
   const branch = useSessionState((state) => state.branches.find(({ id }) => id === state.branch)?.name ?? '');
-  // A clock that breaks over two lines reads like two numbers.
-  const clock = formatClock(atUs).replaceAll(' ', '\u00a0');
+  // In a sentence, the clock's group of microseconds reads like a second number.
+  const clock = (Math.floor(atUs / 1_000) / 1_000).toFixed(3);
   return <p className={css.what}>{t('share.what', { clock, acts, branch })}</p>;
 }
 
