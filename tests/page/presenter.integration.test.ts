@@ -207,16 +207,34 @@ test('the clicker’s black key works in the open terminal, unless a line is bei
   expect(page.session.state.overlay).toBeNull();
 });
 
+/** Presses F5, and returns whether the browser would reload the page. */
+function reloads(page: TestPage): boolean {
+  return page.window.document.body.dispatchEvent(
+    new page.window.KeyboardEvent('keydown', { key: 'F5', bubbles: true, cancelable: true }),
+  );
+}
+
 test('the clicker’s start key does not reload the page in Present', async () => {
   const page = await openPage('/#it-comes-back:3', PROJECTOR);
-  const reloads = () =>
-    page.window.document.body.dispatchEvent(
-      new page.window.KeyboardEvent('keydown', { key: 'F5', bubbles: true, cancelable: true }),
-    );
-  expect(reloads()).toBe(true);
+  expect(reloads(page)).toBe(true);
   await page.keyboard.press('p');
   await expect(button(page, 'Tools')).toBeVisible();
-  expect(reloads()).toBe(false);
+  expect(reloads(page)).toBe(false);
+});
+
+test('the clicker’s start key returns to Present after Esc, until the user clicks', async () => {
+  const page = await openPage('/#it-comes-back:3', PROJECTOR);
+  await page.keyboard.press('p');
+  await expect(button(page, 'Tools')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(button(page, 'Tools')).toHaveCount(0);
+  await page.keyboard.press('PageDown');
+  await page.input(() => expect(reloads(page)).toBe(false));
+  await expect(button(page, 'Tools')).toBeVisible();
+
+  await page.keyboard.press('Escape');
+  await button(page, /^Next/).click();
+  expect(reloads(page)).toBe(true);
 });
 
 test('the short code names the step on screen after a command in the lesson', async () => {
@@ -300,7 +318,7 @@ test('the clicker runs through a playlist and reveals an answer, and a reload ke
 
   await page.finish(page.session.saveNow());
   await page.reload();
-  await expect(page.getByRole('timer')).toContainText(/Item 3 of 3 · \d+:\d\d of 7 min/);
+  await expect(page.getByRole('timer')).toContainText(/Item 3 of 3 · \d+ of 7 min/);
   await page.eventually(() => page.session.state).toMatchObject(insideEtcd);
   expect(page.root.dataset['text']).toBe('large');
 });
@@ -352,4 +370,13 @@ test.each(['button', 'key'])('the Present %s says why it leaves lesson 1, and le
   await button(page, 'Back to lesson 1').click();
   await expect(button(page, 'Run your first Pod')).toBeVisible();
   expect(page.session.state).toMatchObject({ presenting: null, banners: [] });
+});
+
+test('the clicker dismisses the notice about lesson 1, which covers the scene', async () => {
+  const page = await openPage('/#intro', PROJECTOR);
+  await button(page, /^Present/).click();
+  await expect(button(page, 'Tools')).toBeVisible();
+  await expect(button(page, 'Back to lesson 1')).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(button(page, 'Back to lesson 1')).toHaveCount(0);
 });

@@ -1,7 +1,7 @@
 /** What a playlist adds to presenter mode: title slides, and the position with the clock. */
 import { useEffect } from 'react';
 import { useText } from '../../kit/i18n.ts';
-import { formatElapsed, useNowInMs } from '../../kit/wall-clock.ts';
+import { useNowInMs } from '../../kit/wall-clock.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { itemTitle } from './item-title.ts';
 import css from './playlist-stage.module.css';
@@ -47,7 +47,8 @@ export function Slide({ run: { playlist, item, isShown, problem } }: { readonly 
 
 export function PlaylistPosition({ run: { playlist, index, sinceMs } }: { readonly run: PlaylistRun }) {
   const t = useText();
-  const elapsed = formatElapsed(useNowInMs() - sinceMs);
+  // Whole minutes: in the playlist's schedule, 0:30 means half an hour.
+  const elapsed = Math.max(0, Math.floor((useNowInMs() - sinceMs) / 60_000));
   return (
     <span role="timer">
       {t('playlist.position', { at: index + 1, n: playlist.items.length })}

@@ -30,10 +30,11 @@ import { runFault } from '../../panels/faults/run-fault.ts';
 import { findOverlay, isArchitectureAlone } from '../../session/canvas.ts';
 import { closeOnCanvas } from '../../session/change-canvas.ts';
 import { isPlaceReady } from '../../session/place.ts';
-import { openSection } from '../../session/places/sections.ts';
+import { LEFT_FIRST_PAGE, openSection } from '../../session/places/sections.ts';
 import { activeRun, goToItem, isCovered, isPlaylistLoading } from '../playlist/run.ts';
 import { hasStep } from '../playlist/show-item.ts';
 import { restartPresentation } from './restart.ts';
+import { stopUntilStartKey } from './start-key.ts';
 import { hideAnswer, reopenQuestions, revealAnswer } from './reveal.ts';
 import { type PresenterController, eraseDrawing, presentedLesson } from './presenter-controller.ts';
 import { unfoldTerminal } from '../../session/open-terminal.ts';
@@ -77,6 +78,7 @@ function moveStep(controller: PresenterController, direction: 1 | -1): void {
 function step(controller: PresenterController, direction: 1 | -1): void {
   const { session } = controller;
   controller.store.setState({ hasTools: false });
+  session.unsay(LEFT_FIRST_PAGE);
   if (direction === 1) session.player.closePanel();
   // A replay moves through the past of the lesson, whose questions must stay as they are.
   if (session.playhead.isReplaying || session.state.player.status === 'scene')
@@ -136,7 +138,7 @@ function leave(controller: PresenterController): void {
     closeOnCanvas(controller.session, 'decision');
   else if (selection !== null && (place.kind !== 'lesson' || !isComponent(selection)))
     controller.session.select(null);
-  else togglePresenting(controller.session);
+  else stopUntilStartKey(controller.session);
 }
 
 export const presenterCommands = {

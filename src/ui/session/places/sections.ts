@@ -40,7 +40,8 @@ export function openSection(session: Session, section: Section): void {
   );
 }
 
-const LEFT_FIRST_PAGE = 'present-first-page';
+/** The ID of the notice that says why Present has left lesson 1. */
+export const LEFT_FIRST_PAGE = 'present-first-page';
 
 /** Lesson 1 runs in a session of its own, which Present cannot show. */
 function explainLeaving(session: Session, place: Place): void {
