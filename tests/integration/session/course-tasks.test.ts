@@ -43,6 +43,8 @@ const TASKS: readonly (readonly [lesson: string, mistake: Values, reason: RegExp
     /`64m`\. `m` means thousandths of a byte/,
     ['64Mi', '128Mi'],
   ],
+  ['requests-limits-oomkilled', ['64M', '128Mi'], /`64M`\. `M` is 1000 × 1000 bytes/, ['64Mi', '128Mi']],
+  ['requests-limits-oomkilled', ['64MB', '128Mi'], /no space and no `B`/, ['64Mi', '128Mi']],
   ['persistent-volumes', ['data'], /no PersistentVolumeClaim `data`/, ['db-data']],
   ['more-people-more-pods', ['10', '50%'], /`averageUtilization` must be a whole number/, ['10', '50']],
   ['node-unplugged', ['1'], /tolerationSeconds` is `1`/, ['60']],

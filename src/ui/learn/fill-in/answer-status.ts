@@ -35,10 +35,11 @@ function refusalOf(error: string, { culprit: blank, repeatedKey }: DryRun): Text
   return say('status.refused', { error: quoted(reason) });
 }
 
-/** A number without a unit, or memory in `m`, is valid, and far from what was meant. */
+/** A number without a unit, or memory in `m` or `M`, is valid, but not what was meant. */
 function unitOf({ path = '', value = '' }: NonNullable<Text['params']>): readonly Text[] {
   const resource = /\.(cpu|memory)$/.exec(String(path))?.[1];
   if (resource === 'memory' && /^\d+m$/.test(String(value))) return [say('unit.millibytes')];
+  if (resource === 'memory' && /^\d+M$/.test(String(value))) return [say('unit.megabytes')];
   return resource && /^\d+$/.test(String(value)) ? [say(`unit.${resource}`)] : [];
 }
 
