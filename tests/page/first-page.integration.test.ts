@@ -31,6 +31,8 @@ test('the first page plays a Pod to Running, and hands its cluster to the Playgr
     await expect(scene).toHaveAttribute('data-motion', motion);
   }
   await expect(scene).toContainText('Running');
+  await button(page, 'Details').click();
+  await expect(page.getByText('The actual decision, without any changes that you tried.')).toBeVisible();
 
   await button(page, 'Continue in the Playground').click();
   await expect(promptOf(page)).toContainText('pod/web created');

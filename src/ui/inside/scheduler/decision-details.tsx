@@ -17,10 +17,11 @@ interface DecisionDetailsProps {
   readonly onScene?: () => void;
 }
 
-/** The player keeps the scene's steps while the table is open. */
-function SceneSteps({ pod }: { readonly pod: string }): null {
-  usePodStep(pod);
-  return null;
+/** The player keeps the scene's steps while the table is open. The table leaves out what the user tries in What if. */
+function SceneSteps({ pod }: { readonly pod: string }) {
+  const t = useText();
+  const step = usePodStep(pod);
+  return step?.motion.kind === 'whatIf' ? <span>{t('decision.actual')}</span> : null;
 }
 
 /** A Pod's latest scheduling decision as a table. Before the first one begins, it shows that one. */
@@ -35,7 +36,6 @@ export function DecisionDetails({ pod, onScene }: DecisionDetailsProps) {
   const title = t('decision.title', { object: name });
   return (
     <XrayFrame id={pod} label={title}>
-      {onScene && <SceneSteps pod={pod} />}
       <header className={css.head}>
         <Button
           icon={ChevronLeft}
@@ -45,6 +45,7 @@ export function DecisionDetails({ pod, onScene }: DecisionDetailsProps) {
           {t(onScene ? 'decision.scene' : 'decision.map')}
         </Button>
         <h2 className="type-xray">{title}</h2>
+        {onScene && <SceneSteps pod={pod} />}
       </header>
       <XrayBody>
         {decision ? (
