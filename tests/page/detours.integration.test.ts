@@ -48,7 +48,7 @@ async function expectEmptyPlayground(page: TestPage): Promise<void> {
   await expect(branchButton(page)).toHaveCount(0);
 }
 
-test('lessons with a wrong and then a right answer leave no branch menu and no banner', async () => {
+test('lessons with a wrong and then a right answer leave no branch menu and no branch banner', async () => {
   const page = await openPage('/?mode=learn', PROJECTOR);
   for (const { link, wrong, right, next } of TASKS) {
     await page.goto(link);

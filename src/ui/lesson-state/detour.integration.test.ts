@@ -41,6 +41,15 @@ test.each([startDetour, tryLessonByHand])(
   },
 );
 
+test('the Playground says that it shows a copy, until the user leaves it', async () => {
+  const session = await openLessonAt('it-comes-back', 3);
+  const notices = () => session.state.banners.map(({ text }) => text.code);
+  await tryLessonByHand(session);
+  expect(notices()).toEqual(['shell.banner.lessonCopy']);
+  await resumeLesson(session, 'it-comes-back');
+  expect(notices()).toEqual([]);
+});
+
 test('a counterexample runs on a branch that is deleted when the lesson resumes', async () => {
   const session = await openLessonAt('first-pod', 3);
   const [before, branches] = [positionOf(session), session.state.branches.map(({ id }) => id)];

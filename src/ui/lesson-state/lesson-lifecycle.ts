@@ -135,6 +135,8 @@ export async function tryLessonByHand(session: Session): Promise<void> {
   if (id === null) return;
   await goTo(session, { kind: 'playground', view: 'cluster' }, async (loader) => {
     await copyRun(loader, lessonPlaceOf(id).title[session.state.locale]);
+    session.say({ id: 'lesson-copy', tone: 'note', text: { code: 'shell.banner.lessonCopy' } });
+    session.placeSignal.addEventListener('abort', () => session.unsay('lesson-copy'));
     playLive(session);
   });
 }
