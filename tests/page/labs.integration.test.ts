@@ -89,6 +89,27 @@ test('the list keeps its filter while a lab is open', async () => {
   await expect(search).toHaveValue('refuses connections');
 });
 
+test('a later start hides neither an unfinished attempt nor an assignment', async () => {
+  const browser = new TestBrowser();
+  const assignment = { title: 'Week 1', handIn: { assignment: 'week-1', student: 'Mia' } };
+  for (const seed of [1, 2, 3]) {
+    const lab = { title: '', mode: 'practice', limitInSeconds: null, labs: [{ id: LAB, seed }] };
+    const run = seed === 1 ? { ...lab, ...assignment } : lab;
+    const actions = [{ atUs: 0, action: { kind: 'kubectl', line: 'kubectl get pods' } }];
+    const tasks = [{ attempt: { actions, endUs: 0 } }];
+    const saved = { key: `run-${seed}`, run, tasks, current: 0, deadlineInMs: null, savedAtInMs: seed };
+    browser.localStorage.setItem(`kube-orrery.lab-run.${saved.key}`, JSON.stringify(saved));
+  }
+  const page = await browser.open('/?mode=labs');
+  await expect(page.getByText('In progress: Week 1')).toBeVisible();
+
+  await page.locator(`[data-lab="${LAB}"]`).click();
+  const attempts = page.getByRole('group', { name: 'Your unfinished attempts' }).getByRole('button');
+  await expect(attempts).toHaveCount(2);
+  await attempts.last().click();
+  await page.eventually(() => page.url()).toContain('seed=2');
+});
+
 test('a lab file opens from a drop, and the Playground keeps its work', async () => {
   const labWith = (field: string) =>
     new File(

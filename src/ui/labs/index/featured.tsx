@@ -1,4 +1,4 @@
-/** The row above the list: the next lab, Random incident, the mock exams, and the run that was left unfinished. */
+/** The row above the list: the next lab, Random incident, the mock exams, and the runs to return to. */
 import { Dices, Flag, History, type LucideIcon, Timer } from 'lucide-react';
 import { useState } from 'react';
 import { labCards } from '../../../labs/catalog.ts';
@@ -63,7 +63,9 @@ export function Featured({ runs, ...props }: ChoiceProps & { readonly runs: read
   const entries = useEntries(props);
   return (
     <div className={css.featured}>
-      <Unfinished runs={runs} />
+      {runsToReturnTo(runs).map((saved) => (
+        <ReturnToRun key={saved.key} saved={saved} />
+      ))}
       <div className={css.entries}>
         {entries.map(({ icon: Icon, title, note, selection }) => (
           <button
@@ -83,21 +85,25 @@ export function Featured({ runs, ...props }: ChoiceProps & { readonly runs: read
   );
 }
 
-/** A running clock matters more than a later practice run. A finished assignment may still have to be handed in. */
-function runToReturnTo(runs: readonly SavedRun[]) {
+/**
+ * A running clock matters more than a later practice run. Assignments are listed nowhere else, and the
+ * latest finished one may still have to be handed in.
+ */
+function runsToReturnTo(runs: readonly SavedRun[]): readonly SavedRun[] {
   const open = runs.filter(isUnfinished);
-  return (
+  const first =
     open.find(({ deadlineInMs }) => (deadlineInMs ?? 0) > Date.now()) ??
-    open.find(({ tasks }) => tasks.some(({ attempt }) => attempt.actions.length > 0)) ??
-    runs.find((saved) => saved.run.handIn !== undefined && !isUnfinished(saved))
+    open.find(({ tasks }) => tasks.some(({ attempt }) => attempt.actions.length > 0));
+  const assignments = runs.filter(({ run }) => run.handIn !== undefined);
+  const finished = assignments.find((saved) => !isUnfinished(saved));
+  return [...new Set([first, ...assignments.filter(isUnfinished), finished])].filter(
+    (saved) => saved !== undefined,
   );
 }
 
-function Unfinished({ runs }: { readonly runs: readonly SavedRun[] }) {
+function ReturnToRun({ saved }: { readonly saved: SavedRun }) {
   const t = useText();
   const session = useSession();
-  const saved = runToReturnTo(runs);
-  if (saved === undefined) return null;
   const { run } = saved;
   const isOpen = isUnfinished(saved);
   const [first] = run.labs;

@@ -1,4 +1,4 @@
-/** The selected lab: what it is about, the two ways to start it, and the student's best result. */
+/** The selected lab: what it is about, the two ways to start it, and the student's attempts and best result. */
 import { Play, Timer } from 'lucide-react';
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { RANDOM_INCIDENT } from '../../../labs/exams.ts';
@@ -8,8 +8,10 @@ import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { useSession } from '../../session/hooks.ts';
 import type { LabProgress } from '../progress/progress.ts';
-import { startLab } from '../state/actions.ts';
+import { startLab, startRun } from '../state/actions.ts';
 import { LabLine } from '../state/lab-text.tsx';
+import { isSingleLab } from '../state/run.ts';
+import { actionCountOf, isUnfinished, type SavedRun } from '../state/saved-runs.ts';
 import css from './details.module.css';
 import { competencyName } from './find-labs.ts';
 import { TOPIC_ICONS } from './icons.ts';
@@ -17,7 +19,13 @@ import { LabFacts } from './lab-list.tsx';
 
 const STEPS = ['task', 'checks', 'submit'] as const;
 
-export function LabDetails({ card, progress }: { readonly card: LabCard; readonly progress: LabProgress }) {
+interface Props {
+  readonly card: LabCard;
+  readonly progress: LabProgress;
+  readonly runs: readonly SavedRun[];
+}
+
+export function LabDetails({ card, progress, runs }: Props) {
   const t = useText();
   const session = useSession();
   const { id, topic, minutes } = card;
@@ -45,6 +53,7 @@ export function LabDetails({ card, progress }: { readonly card: LabCard; readonl
         {t('labs.examMode.note', { minutes })}{' '}
         {t(id === RANDOM_INCIDENT ? 'labs.incident.variants' : 'labs.variants')}
       </p>
+      <UnfinishedAttempts card={card} runs={runs} />
       {best !== undefined && (
         <>
           <h4>{t('labs.best')}</h4>
@@ -75,5 +84,31 @@ export function LabDetails({ card, progress }: { readonly card: LabCard; readonl
         </p>
       ))}
     </section>
+  );
+}
+
+/** Every start draws a new variant, so starting the lab does not lead back to these. */
+function UnfinishedAttempts({ card, runs }: Omit<Props, 'progress'>) {
+  const t = useText();
+  const session = useSession();
+  const attempts = runs
+    .filter(({ run }) => isSingleLab(run) && run.labs[0]?.id === card.id && run.labs[0].source === undefined)
+    .filter((saved) => isUnfinished(saved) && actionCountOf(saved) > 0);
+  if (attempts.length === 0) return null;
+  const dates = new Intl.DateTimeFormat(t.locale, { dateStyle: 'medium', timeStyle: 'short' });
+  return (
+    <>
+      <h4 id="lab-attempts">{t('labs.attempts')}</h4>
+      <div role="group" aria-labelledby="lab-attempts">
+        {attempts.map(({ key, run, savedAtInMs }) => (
+          <p key={key} className={css.result}>
+            {dates.format(savedAtInMs)} · {t(`labs.mode.${run.mode}`)}
+            <Button size="small" onClick={() => void startRun(session, run)}>
+              {t('labs.continue')}
+            </Button>
+          </p>
+        ))}
+      </div>
+    </>
   );
 }

@@ -148,7 +148,7 @@ function Details({
       />
     );
   const card = labCards.find(({ id }) => id === selection.id);
-  return card && <LabDetails card={card} progress={progress} />;
+  return card && <LabDetails card={card} progress={progress} runs={runs} />;
 }
 
 function Filters({
