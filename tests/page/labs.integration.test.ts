@@ -258,6 +258,22 @@ test('queued commands wait while another task is shown, and then run once', asyn
   expect(warnsOfReload()).toBe(false);
 });
 
+test('a command that the engine has not confirmed yet survives a change of task', async () => {
+  const { source } = splitLabFile('answer.lab', OWN_LAB);
+  const labs = [1, 2].map((seed) => ({ id: source.id, seed, source }));
+  const browser = new TestBrowser();
+  const page = await openRun(browser, { title: 'Exam', mode: 'exam', limitInSeconds: 600, labs });
+  browser.engineGate.hold();
+  await typeLine(page, 'kubectl create configmap last');
+  await button(page, /^Task 2:/).click();
+  browser.engineGate.release();
+  await waitForLab(page);
+  await button(page, /^Task 1:/).click();
+  await waitForLab(page);
+  await expect(terminalOf(page)).toContainText('configmap/last created');
+  expect(labsOf(page).tasks.map(({ attempt }) => attempt.actions.length)).toEqual([1, 0]);
+});
+
 test('in a lab, which has no palette, Ctrl+K cuts the line', async () => {
   const page = await openPage(`/?lab=${LAB}&seed=1`);
   await waitForLab(page);

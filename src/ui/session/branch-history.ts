@@ -13,7 +13,7 @@ import { branchSwitchedBanner, dismissBanner, isSwitchInMenu, showBanner } from 
 import type { UpdateOf } from './engine-port.ts';
 import { isClusterOnScreen } from './place.ts';
 import type { Core } from './session-core.ts';
-import { freshWorldState } from './state.ts';
+import { freshWorldState, type SessionState } from './state.ts';
 import type { WorldLifecycle } from './world-lifecycle.ts';
 import { permits } from './permissions.ts';
 
@@ -66,12 +66,20 @@ export class BranchHistory {
       // The engine failed while the step was being saved. It follows the replay, and leaves the playhead alone.
       this.#hasChanged ||= world.isBooting;
       this.#unansweredId = world.isBooting ? engine.send(step) : send();
+      if (step.kind !== 'act') return;
+      const sent = { id: this.#unansweredId, atUs: step.atUs, action: step.action };
+      store.setState(({ unconfirmed }) => ({ unconfirmed: [...unconfirmed, sent] }));
     });
   }
 
-  /** The engine has applied or refused the command. */
-  onResponse(id: number): void {
+  onRefused(id: number): void {
+    this.#deps.store.setState({ unconfirmed: this.#settle(id) });
+  }
+
+  /** The engine has applied or refused the command. Returns the actions that were sent after it. */
+  #settle(id: number): SessionState['unconfirmed'] {
     if (id === this.#unansweredId) this.#unansweredId = 0;
+    return this.#deps.store.getState().unconfirmed.filter((sent) => sent.id > id);
   }
 
   onTrace(): void {
@@ -160,11 +168,12 @@ export class BranchHistory {
     const actionsBefore = before.find(({ id }) => id === previous)?.journal.length;
     if (commandId === this.#unansweredId)
       this.#awaitsTrace = previous !== current || actionsBefore !== info?.journal.length;
-    this.onResponse(commandId);
+    const unconfirmed = this.#settle(commandId);
     const listed = branches.length > 1 ? listedBranchesOf(saver.current, current) : [current];
     store.setState({
       branches: branches.map((one) => (listed.includes(one.id) ? one : { ...one, isUnlisted: true })),
       branch: current,
+      unconfirmed,
     });
     if (info === undefined) return;
     store.setState({ hasActed: info.journal.length > 0 });

@@ -171,6 +171,8 @@ export interface SessionState {
   readonly isRestoring: boolean;
   /** Input that runs when the engine has caught up, oldest first. */
   readonly waitingInput: readonly Input[];
+  /** Actions that were sent to the engine and are not in `branches` yet, by the id of their command. */
+  readonly unconfirmed: readonly (JournalEntry & { readonly id: number })[];
   readonly roster: readonly RosterEntry[];
   readonly links: readonly LinkEntry[];
   readonly charts: readonly ChartPicture[];
@@ -318,6 +320,7 @@ export const initialState: SessionState = {
   progress: null,
   isRestoring: false,
   waitingInput: [],
+  unconfirmed: [],
   roster: [],
   links: [],
   charts: [],

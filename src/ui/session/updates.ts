@@ -46,7 +46,7 @@ export function handleUpdate(deps: Deps, update: Update): void {
     case 'fault-impact':
       return inspection.onFaultImpact(update);
     case 'refused':
-      deps.history.onResponse(update.id);
+      deps.history.onRefused(update.id);
       return onRefused(deps, update);
     case 'step-begun':
       deps.recovery.stepsBegun = update.count;

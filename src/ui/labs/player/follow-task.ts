@@ -1,7 +1,7 @@
 /** Keeps a task's attempt and live checks up to date with its cluster. */
 import type { Lab } from '../../../labs/format/lab.ts';
 import type { JournalEntry } from '../../../protocol/action.ts';
-import type { CheckResult } from '../../../protocol/lab.ts';
+import { type CheckResult, isStudentAction } from '../../../protocol/lab.ts';
 import type { Session } from '../../session/session.ts';
 import { checkLab } from '../state/check-lab.ts';
 import { currentTask, type LabTask, labsStore, updateAttempt, updateTask } from '../state/store.ts';
@@ -19,10 +19,17 @@ export const nowUsOf = ({ playhead }: Session): number => Math.floor(playhead.pl
 /** The same journal gives the same array, so that the run is saved only when its actions change. */
 const actionsByJournal = new WeakMap<readonly JournalEntry[], readonly JournalEntry[]>();
 
+/** The student may leave the task before the engine confirms an action. One in the past replaces those after it. */
+function expectedJournal({ state }: Session): readonly JournalEntry[] | undefined {
+  let journal = state.branches.find(({ id }) => id === state.branch)?.journal;
+  for (const sent of state.unconfirmed.filter(({ action }) => isStudentAction(action)))
+    journal &&= [...journal.filter(({ atUs }) => atUs <= sent.atUs), sent];
+  return journal;
+}
+
 /** The attempt is the current branch's journal. */
 export function recordAttempt(session: Session, lab: Lab): void {
-  const { branches, branch } = session.state;
-  const journal = branches.find(({ id }) => id === branch)?.journal;
+  const journal = expectedJournal(session);
   if (!isUp(session) || journal === undefined) return;
   const actions =
     actionsByJournal.get(journal) ??
@@ -75,6 +82,7 @@ export function followTask(session: Session, lab: Lab): () => void {
     if (
       state.branches !== before.branches ||
       state.branch !== before.branch ||
+      state.unconfirmed !== before.unconfirmed ||
       state.engine !== before.engine
     )
       recordAttempt(session, lab);
