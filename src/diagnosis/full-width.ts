@@ -1,16 +1,17 @@
 import { fullWidthCharacterIn } from '../base/encoding/full-width.ts';
+import { lookupTable } from '../base/lookup.ts';
 import type { Text } from '../protocol/text.ts';
 import { text } from './texts.ts';
 
 /** Chinese input methods and word processors put these in place of hyphens and quotes. */
-const ASCII_OF: Readonly<Record<string, string>> = {
+const ASCII_OF: Readonly<Record<string, string>> = lookupTable({
   '—': '-',
   '–': '-',
   '“': '"',
   '”': '"',
   '‘': "'",
   '’': "'",
-};
+});
 
 const typoIn = (quoted: string): string | undefined =>
   fullWidthCharacterIn(quoted) ?? Object.keys(ASCII_OF).find((one) => quoted.includes(one));
