@@ -97,7 +97,7 @@ test('a comparison shows two branches at the same instant, and lists their diffe
   await expectOneInstant(page);
 
   await goToInstant(page, 13_000_000);
-  await expect(comparison.getByText('Same components and Pods')).toBeVisible();
+  await expect(comparison.getByText('Same Pods')).toBeVisible();
   await page.keyboard.press('ArrowRight');
   await expectOneInstant(page);
 
