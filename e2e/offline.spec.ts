@@ -37,7 +37,8 @@ test('without a network the first Pod runs after one visit', { tag: '@full' }, a
   await runAddOn(page);
 });
 
-test('without a network the first Pod runs from a folder', async ({ page, context }) => {
+// CI's page tests run the same script.
+test('without a network the first Pod runs from a folder', { tag: '@full' }, async ({ page, context }) => {
   await context.setOffline(true);
   const folder = mkdtempSync(join(tmpdir(), 'offline-'));
   const zip = join(folder, 'kube-orrery.zip');

@@ -154,10 +154,21 @@ async function runVitest(plan: TestPlan): Promise<Tally> {
 /** Adds the browser tests tagged `@full`, which play every lesson. */
 export const WANTS_EVERY_LESSON = process.env['LESSONS_OF_DAY'] === 'all';
 
+/** The lessons that CI's browser tests use most. Preparing all the others would add minutes to the build. */
+const LESSONS_IN_CI = [
+  'canary',
+  'first-pod',
+  'how-the-scheduler-chooses',
+  'it-comes-back',
+  'node-unplugged',
+  'which-pods-are-mine',
+];
+
 async function runEndToEnd({ scope, shard }: TestPlan): Promise<Tally> {
   console.log(`End-to-end tests in ${findBrowser()}`);
   const mode = scope === 'quick' ? 'production' : 'prepared';
-  const built = await runAndCount([{ name: 'build', command: ['vite', 'build', '--mode', mode] }]);
+  const env = { PREPARED_LESSONS: scope === 'rest' ? LESSONS_IN_CI.join(',') : '' };
+  const built = await runAndCount([{ name: 'build', command: ['vite', 'build', '--mode', mode], env }]);
   if (built.failed > 0) return built;
   const filter = {
     quick: ['--grep=@quick'],
@@ -171,7 +182,7 @@ async function runEndToEnd({ scope, shard }: TestPlan): Promise<Tally> {
   const step: Step = {
     name: `e2e ${scope}`,
     command: ['playwright', 'test', '--reporter=list,json', `--output=test-results/${scope}`, ...selection],
-    env: { PLAYWRIGHT_JSON_OUTPUT_NAME: path },
+    env: { ...env, PLAYWRIGHT_JSON_OUTPUT_NAME: path },
     loud: true,
   };
   return sumOf([built, await runAndRead(step, path, playwrightTally)]);
@@ -289,18 +300,14 @@ export interface Stage {
 
 /** Groups run one after another. The stages of a group run side by side, since each leaves a core idle at times. */
 export const STAGE_GROUPS: readonly (readonly Stage[])[] = [
-  // Alone, because real kubectl runs in real time.
-  [{ name: 'conformance', run: runConformance, inCi: ['rest'] }],
+  // Real kubectl runs in real time, so the labs get only the processor time that it leaves.
+  [
+    { name: 'conformance', run: runConformance, inCi: ['rest'] },
+    { name: 'labs', run: asUnit('labs', runLabs), inCi: ['rest'], isSharded: true, isBackground: true },
+  ],
   [
     { name: 'static', run: runStatic, inCi: ['quick', 'rest'] },
     { name: 'vitest', run: runVitest, inCi: ['quick', 'rest'], isSharded: true },
-    {
-      name: 'labs',
-      run: asUnit('labs', runLabs),
-      inCi: ['rest'],
-      isSharded: true,
-      isBackground: true,
-    },
   ],
   [{ name: 'e2e', run: asUnit('e2e', runEndToEnd), inCi: ['rest'], isSharded: true }],
   [{ name: 'browsers', run: asUnit('browsers', runMainJob), inCi: ['rest'] }],

@@ -11,9 +11,9 @@ const stagesOf = (scope: Scope, index = 1, names: readonly string[] = []): strin
 
 test('each run has its stages, and a stage that cannot be split runs in one shard', () => {
   expect(stagesOf('quick')).toBe('static vitest');
-  expect(stagesOf('rest')).toBe('conformance static vitest labs e2e browsers');
-  expect(stagesOf('full')).toBe('conformance static vitest labs e2e browsers lessons hashes offline screens');
-  expect(stagesOf('full', 2)).toBe('vitest labs e2e lessons');
+  expect(stagesOf('rest')).toBe('conformance labs static vitest e2e browsers');
+  expect(stagesOf('full')).toBe('conformance labs static vitest e2e browsers lessons hashes offline screens');
+  expect(stagesOf('full', 2)).toBe('labs vitest e2e lessons');
   expect(stagesOf('standard', 1, ['hashes', 'labs'])).toBe('labs hashes');
 });
 

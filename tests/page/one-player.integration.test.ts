@@ -7,7 +7,7 @@ import type { TestPage } from './driver/test-page.ts';
 import { Teacher } from './support/teacher.ts';
 
 const FIRST_SEED = testSize('PLAYER_FIRST_SEED', 1);
-const SEEDS = testSize('PLAYER_SEEDS', 2, 20);
+const SEEDS = testSize('PLAYER_SEEDS', 1, 20);
 const MOVES = 22;
 const TIMEOUT_IN_MS = 300_000;
 

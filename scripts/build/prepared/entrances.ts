@@ -143,7 +143,7 @@ const FIRST_PAGE_RUN: ComputedRun = {
 };
 
 /** Those that most visits need come first. */
-export const builtInEntrances = (): readonly Entrance[] => [
+export const builtInEntrances = (lessonIds?: readonly string[]): readonly Entrance[] => [
   { name: ENTRANCES.firstPage, preset: FIRST_WORLD.preset, compute: () => Promise.resolve([FIRST_PAGE_RUN]) },
   {
     name: ENTRANCES.sampleApps,
@@ -152,5 +152,7 @@ export const builtInEntrances = (): readonly Entrance[] => [
   },
   { name: ENTRANCES.map, preset: FULL_PRESET, compute: () => Promise.all([mapRun(1), mapRun(2)]) },
   { name: ENTRANCES.federation, preset: 'federation', compute: async () => [await federationRun()] },
-  ...lessonFolders().map(lessonEntrance),
+  ...lessonFolders()
+    .filter((folder) => lessonIds?.includes(basename(folder)) ?? true)
+    .map(lessonEntrance),
 ];

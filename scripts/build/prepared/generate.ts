@@ -1,4 +1,4 @@
-/** Writes one share of the prepared files: `generate.ts FOLDER INDEX COUNT`. prepare.ts starts it. */
+/** Writes one share of the prepared files: `generate.ts FOLDER INDEX COUNT [LESSON,...]`. prepare.ts starts it. */
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
@@ -13,7 +13,7 @@ import { runFileFor, worldFileFor, worldFiles } from './run-files.ts';
 /** The worker would not wait for a larger download at 10 Mbit/s. */
 const RUN_MAX_IN_BYTES = 4_000_000;
 
-const [folder = '', index, count] = process.argv.slice(2);
+const [folder = '', index, count, lessons = ''] = process.argv.slice(2);
 const parent = process.ppid;
 
 /** A server may be reading the folder, and must never find half a file. */
@@ -54,7 +54,8 @@ const { builtInEntrances } = await import('./entrances.ts');
 const { posterJson } = await import('./posters.ts');
 if (basename(folder) !== basename(preparedFolder()))
   throw new Error('The sources have changed since the build.');
-const own = builtInEntrances().filter((_, i) => i % Number(count) === Number(index));
+const entrances = builtInEntrances(lessons === '' ? undefined : lessons.split(','));
+const own = entrances.filter((_, i) => i % Number(count) === Number(index));
 for (const { name, preset, compute } of own) {
   // The server that asked for the files has been stopped.
   if (process.ppid !== parent) process.exit(1);

@@ -16,41 +16,52 @@ import { AREAS } from '../../../src/ui/scene/testing/story-problems.ts';
 
 type Values = readonly string[];
 
-const TASKS: readonly (readonly [lesson: string, mistake: Values, reason: RegExp, answer: Values])[] = [
-  ['it-comes-back', ['3', 'nginx'], /image` is `nginx`/, ['3', 'nginx:1.27']],
-  ['it-comes-back', ['3', 'nginx：1.27'], /`：` is a full-width character/, ['3', 'nginx:1.27']],
-  ['how-the-scheduler-chooses', ['200'], /cpu` is `200`\. Without `m`, that means whole CPUs/, ['0.2']],
+type Mistake = readonly [values: Values, reason: RegExp];
+
+const TASKS: readonly (readonly [lesson: string, answer: Values, mistakes: readonly Mistake[]])[] = [
+  [
+    'it-comes-back',
+    ['3', 'nginx:1.27'],
+    [
+      [['3', 'nginx'], /image` is `nginx`/],
+      [['3', 'nginx：1.27'], /`：` is a full-width character/],
+    ],
+  ],
+  ['how-the-scheduler-chooses', ['0.2'], [[['200'], /cpu` is `200`\. Without `m`, that means whole CPUs/]]],
   [
     'which-pods-are-mine',
-    ['db', 'shop'],
-    /^Rejected: `spec.*'selector' does not match template/,
     ['db', 'db'],
-  ],
-  ['which-pods-are-mine', ['app: db', 'app: db'], /only the value.*`app` is already/, ['db', 'db']],
-  ['service-types', ['app=db', '6379'], /only the value.*`app` is already/, ['db', '6379']],
-  ['service-types', ['db', '80'], /Nothing listens on port `80`/, ['db', '6379']],
-  ['name-of-another-namespace', ['db'], /from-bakery.*bad address/, ['db.default.svc.cluster.local']],
-  ['readiness-takes-a-pod-out', ['6379', '5s'], /periodSeconds` must be a whole number/, ['6379', '5']],
-  [
-    'requests-limits-oomkilled',
-    ['64MiB', '100Mi'],
-    /`requests.memory` must be a number with a suffix/,
-    ['64Mi', '128Mi'],
+    [
+      [['db', 'shop'], /^Rejected: `spec.*'selector' does not match template/],
+      [['app: db', 'app: db'], /only the value.*`app` is already/],
+    ],
   ],
   [
-    'requests-limits-oomkilled',
-    ['64m', '128Mi'],
-    /`64m`\. `m` means thousandths of a byte/,
-    ['64Mi', '128Mi'],
+    'service-types',
+    ['db', '6379'],
+    [
+      [['app=db', '6379'], /only the value.*`app` is already/],
+      [['db', '80'], /Nothing listens on port `80`/],
+    ],
   ],
-  ['requests-limits-oomkilled', ['64M', '128Mi'], /`64M`\. `M` is 1000 × 1000 bytes/, ['64Mi', '128Mi']],
-  ['requests-limits-oomkilled', ['64MB', '128Mi'], /no space and no `B`/, ['64Mi', '128Mi']],
-  ['persistent-volumes', ['data'], /no PersistentVolumeClaim `data`/, ['db-data']],
-  ['more-people-more-pods', ['10', '50%'], /`averageUtilization` must be a whole number/, ['10', '50']],
-  ['node-unplugged', ['1'], /tolerationSeconds` is `1`/, ['60']],
+  ['name-of-another-namespace', ['db.default.svc.cluster.local'], [[['db'], /from-bakery.*bad address/]]],
+  ['readiness-takes-a-pod-out', ['6379', '5'], [[['6379', '5s'], /periodSeconds` must be a whole number/]]],
+  [
+    'requests-limits-oomkilled',
+    ['64Mi', '128Mi'],
+    [
+      [['64MiB', '100Mi'], /`requests.memory` must be a number with a suffix/],
+      [['64m', '128Mi'], /`64m`\. `m` means thousandths of a byte/],
+      [['64M', '128Mi'], /`64M`\. `M` is 1000 × 1000 bytes/],
+      [['64MB', '128Mi'], /no space and no `B`/],
+    ],
+  ],
+  ['persistent-volumes', ['db-data'], [[['data'], /no PersistentVolumeClaim `data`/]]],
+  ['more-people-more-pods', ['10', '50'], [[['10', '50%'], /`averageUtilization` must be a whole number/]]],
+  ['node-unplugged', ['60'], [[['1'], /tolerationSeconds` is `1`/]]],
 ];
 
-test.each(TASKS)('%s', async (id, mistake, reason, right) => {
+test.each(TASKS)('%s', async (id, right, mistakes) => {
   await loadCatalog('en');
   const t = translatorFor('en');
   const lesson = (await openLesson(id)) as Lesson;
@@ -70,9 +81,11 @@ test.each(TASKS)('%s', async (id, mistake, reason, right) => {
       .map(t.say)
       .join(' ');
   };
-  const said = await apply(mistake);
-  expect(said).toMatch(reason);
-  expect(moments().at(-1)?.step.text).toBe(until);
+  for (const [values, reason] of mistakes) {
+    // oxlint-disable-next-line no-await-in-loop -- one learner tries one answer after another
+    expect(await apply(values)).toMatch(reason);
+    expect(moments().at(-1)?.step.text).toBe(until);
+  }
   expect(await apply(right)).toBe('All checks passed.');
   expect(session.state.banners).toEqual([]);
   await session.waitForFrontier(session.playhead.us + 60_000_000);
