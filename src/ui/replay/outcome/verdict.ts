@@ -57,6 +57,7 @@ import {
   WORKLOAD,
 } from './result.ts';
 import { deedOf, isResult, resultOf } from './deed.ts';
+import { awaitsStoppedControllers } from './unreconciled.ts';
 
 export type VerdictKind = 'succeeded' | 'failed' | 'waiting' | 'ongoing';
 
@@ -216,6 +217,9 @@ function readyCountOf(object: KubeObject, cluster: Snapshot): number | undefined
 const hasLostPods = (object: KubeObject, cluster: Snapshot): boolean =>
   (readyCountOf(object, cluster) ?? 0) < (objectStatus(object)?.ready ?? 0);
 
+const isUnreconciled = (entry: KeyedObject, result: Result): boolean =>
+  hasLostPods(entry.object, result.cluster) || awaitsStoppedControllers(entry, result);
+
 function troubleNameOf(entry: KeyedObject, result: Result): Trouble['name'] | undefined {
   const { object } = entry;
   if (object.kind === 'Pod') return podTroubleOf(entry, result);
@@ -223,7 +227,7 @@ function troubleNameOf(entry: KeyedObject, result: Result): Trouble['name'] | un
   if (hasSelector(object) && endpointCountOf(object, result.cluster) === 0) return 'endpoints';
   if (isUnserved(entry, result.cluster)) return 'unserved';
   if (isHeldByPause(entry, result)) return 'paused';
-  if (hasLostPods(object, result.cluster)) return 'controllersDown';
+  if (isUnreconciled(entry, result)) return 'controllersDown';
   const { glyph = 'ready', word = '' } = objectStatus(object) ?? {};
   // A custom resource may have a phase whose meaning we do not know.
   if (glyph === 'ready' || glyph === 'unknown' || INTENDED.test(word)) return undefined;

@@ -18,6 +18,7 @@ import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { IconName } from '../../shapes/icons.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import { pluralOf } from '../outcome/result.ts';
+import { isDown } from '../parts/places.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import type { Card } from './cards.ts';
 import { labelChangesOf } from './lines.ts';
@@ -167,20 +168,21 @@ function wordingOf(topic: Topic | undefined, focus: Focus, hasMissing: boolean):
 const isIneffective = ({ left, right }: Focus): boolean =>
   [left, right].some((links) => links.every(({ card }) => card.look === 'missing' || card.look === 'absent'));
 
-function readerOf(topic: Topic, focus: Focus, params: Text['params']): Reader {
-  const {
-    write,
-    scene: { cluster, t },
-  } = focus;
-  const [place, symbol] = READERS[TOPICS[topic]];
-  const isMissing =
+/** Why nothing reads the record. */
+function absenceOf(topic: Topic, { cluster }: Scene): 'uninstalled' | 'schedulerDown' | undefined {
+  if (TOPICS[topic] === 'scheduler' && isDown(cluster, 'kube-scheduler')) return 'schedulerDown';
+  const isUninstalled =
     topic === 'ingress' && cluster.index.list('ingressclasses.networking.k8s.io').length === 0;
+  return isUninstalled ? 'uninstalled' : undefined;
+}
+
+function readerOf(topic: Topic, focus: Focus, params: Text['params']): Reader {
+  const [{ write }, { t }] = [focus, focus.scene];
+  const [place, symbol] = READERS[TOPICS[topic]];
+  const absence = absenceOf(topic, focus.scene);
+  const isMissing = absence !== undefined;
   const usual = `${topic}.${isUndone(write, topic) ? 'off' : 'on'}` as const;
-  const does = isMissing
-    ? 'uninstalled'
-    : usual === 'binding.on' && isIneffective(focus)
-      ? 'binding.idle'
-      : usual;
+  const does = absence ?? (usual === 'binding.on' && isIneffective(focus) ? 'binding.idle' : usual);
   const name = t(`replay.stored.reader.${TOPICS[topic]}`);
   const evidence = readerInferenceOf(topic, focus);
   const delivery = deliveryOf(topic, focus);

@@ -152,10 +152,13 @@ function stateBox(
     column({}, ...lanes.map(({ slot }) => slot)),
     residents,
   );
+  const question = t(
+    `replay.stored.node.${placement.isSchedulerDown ? 'schedulerDown.question' : 'question'}`,
+  );
   const heading = column(
     { grow: 1, gap },
     bold(t(side === 0 ? 'replay.stored.before' : 'replay.stored.after'), subject * 1.2),
-    !isNarrow && paragraph(t('replay.stored.node.question'), label, left + lane - gap, SOFT),
+    !isNarrow && paragraph(question, label, left + lane - gap, SOFT),
   );
   return row(
     { id: `state:${side}`, grow: 1, width: width + 2 * padding, padding, paint: FLOOR, align: 'stretch' },

@@ -6,7 +6,9 @@ import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { type Caption, countOf, fact, phrasing } from '../../../protocol/cited-text.ts';
 import { type Evidence, inferred, stored } from '../../../protocol/evidence.ts';
+import { CORDON_TAINT } from '../../../scheduling/nodes.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
+import { isDown } from '../parts/places.ts';
 import { caption } from '../parts/texts.ts';
 import { labelChangesOf } from './lines.ts';
 import type { Scene } from './links.ts';
@@ -34,9 +36,9 @@ export interface Placement {
     readonly verdicts: readonly (Exclude<Mark['effect'], 'label'> | 'NodeAffinity' | 'allowed')[];
   }[];
   readonly pods: readonly Pod[];
+  readonly isSchedulerDown: boolean;
 }
 
-const CORDON_TAINT = 'node.kubernetes.io/unschedulable';
 const HOSTNAME = 'kubernetes.io/hostname';
 const OBSTACLES = ['cordon', 'taint', 'avoided'] as const;
 
@@ -117,7 +119,7 @@ export function placementOf(write: Write, scene: Scene): Placement | undefined {
         Number(isSystemObject(a)) - Number(isSystemObject(b)) ||
         Number(isPodReady(b)) - Number(isPodReady(a)),
     );
-  return { name, topic, versions, marks, probes, pods };
+  return { name, topic, versions, marks, probes, pods, isSchedulerDown: isDown(cluster, 'kube-scheduler') };
 }
 
 export const admits = (verdict: string | undefined): boolean =>
@@ -138,7 +140,8 @@ export function closedNodesCaptionOf(all: readonly Placement[], { t }: Scene): C
   });
 }
 
-export function placementCaptionOf({ name, topic, versions, probes }: Placement, { t }: Scene): Caption {
+export function placementCaptionOf(placement: Placement, { t }: Scene): Caption {
+  const { name, topic, versions, probes, isSchedulerDown } = placement;
   const [was, is] = probes[0]?.verdicts ?? [];
   const params = {
     name: fact(name, versions[1] as Evidence),
@@ -148,6 +151,7 @@ export function placementCaptionOf({ name, topic, versions, probes }: Placement,
     return admits(was)
       ? caption('stored.node.closed', `stored.${topic}`, params)
       : caption('stored.node.still', 'stored.node.still', params);
+  if (isSchedulerDown) return caption('stored.node.schedulerDown', 'stored.node.schedulerDown', params);
   if (is === 'avoided' && admits(was)) return caption('stored.node.avoided', 'stored.prefer', params);
   return caption(
     `stored.node.${admits(was) ? 'unavoided' : 'opened'}`,
