@@ -9,7 +9,9 @@ import { perform } from '../../scene/testing/cases.ts';
 import { AREAS, storyProblems } from '../../scene/testing/story-problems.ts';
 import { isDrawnStep } from '../../story/stage-step.ts';
 import { actionStory } from '../action-story.ts';
-import { podsAt } from './node/site.ts';
+import { incidentOf } from './incident.ts';
+import { diskSteps } from './node/outage-steps.ts';
+import { podsAt, siteOf } from './node/site.ts';
 import { faultProblems } from './testing/fault-problems.ts';
 
 await loadCatalog('zh-CN');
@@ -170,12 +172,16 @@ test('replacements that are placed before the taint are not said to avoid it', (
     harness,
     `kubectl run big -n kube-system --image=nginx:1.27 --overrides='${JSON.stringify(overrides)}'`,
   );
-  const steps = actionStory(trace, perform(harness, `disk-full ${node}`), en);
+  const action = perform(harness, `disk-full ${node}`);
+  const steps = actionStory(trace, action, en);
   const [replaced, pressure] = ['replaced', 'pressure'].map((name) =>
     steps.find(({ what }) => what.code === `replay.node.${name}.what`),
   );
   expect(replaced?.standUs).toBeLessThan(pressure?.standUs ?? 0);
   expect(replaced && en.say(replaced.why)).toMatch(/picks a node for it/);
+  // As if a repair had ended the story before the taint.
+  const site = siteOf({ ...incidentOf(trace, action), endUs: replaced?.standUs ?? 0 }, en);
+  expect(site && diskSteps(site).at(-1)?.verdict?.text).toBe('The replacement runs on another node.');
 });
 
 test('the counts of evicted and replaced Pods include those that were already failing', () => {

@@ -130,7 +130,7 @@ function replacedSteps(site: Site): readonly Step[] {
     ...(isAvoided && { scheduler: script.note('avoids', 'warning') }),
   };
   const name = isTwice ? 'twice' : 'replaced';
-  const params = { n: changedCountOf(replaced), isAvoided };
+  const params = { n: changedCountOf(replaced), isAvoided, isTainted: isTaintedAt(site, atUs) };
   return [script.step(name, ['takeover', atUs], stage, [name, 'warning'], params)];
 }
 
