@@ -69,6 +69,8 @@ export interface ViewState {
   readonly charts: readonly ViewStateChart[];
   readonly timers: readonly ViewStateTimer[];
   readonly detail: ViewStateDetail;
+  /** The state of its systemd unit. Absent while it runs, and for a container. */
+  readonly unit?: 'inactive' | 'failed' | 'auto-restart';
   /** Mistakes in its machine's configuration that affect it. Absent if there are none. */
   readonly problems?: readonly MachineProblem[];
 }

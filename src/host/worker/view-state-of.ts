@@ -38,8 +38,9 @@ function waitingFor(simulator: Simulator, index: number): Text {
 }
 
 function stoppedViewState(simulator: Simulator, index: number) {
-  const problem = simulator.runningOf(index).service?.problem;
+  const { problem, state = 'active' } = simulator.runningOf(index).service ?? {};
   return {
+    ...(state !== 'active' && { unit: state }),
     ...(problem && { problems: [problem] }),
     status: 'stopped' as const,
     waitingFor: waitingFor(simulator, index),

@@ -17,9 +17,21 @@ export interface LocalEffects {
   /** If the line ran commands on several machines, the first command on each. */
   readonly machines: readonly (Cited & { readonly name: string })[];
   readonly shell: readonly Field[];
-  /** The components on the machine that it has stopped or started. */
-  readonly services: readonly Field[];
+  /** The systemd units on the machine whose state it has changed. */
+  readonly services: readonly ServiceChange[];
 }
+
+interface ServiceChange extends Field {
+  readonly state: keyof typeof UNIT_STATES;
+}
+
+/** As `systemctl is-active` prints them. */
+const UNIT_STATES = {
+  active: 'active',
+  inactive: 'inactive',
+  failed: 'failed',
+  'auto-restart': 'activating',
+};
 
 const stamp = (name: string, value: string, was?: string): Field => ({
   name,
@@ -43,20 +55,17 @@ function shellChangesOf({ runs }: Command, cwd: string, cwdAfter: string): reado
   ];
 }
 
-function serviceChangesOf({ trace, prompt, exit }: Command, machine: string): readonly Field[] {
-  const stateAt = (part: string, us: number) =>
-    partFaultOn(trace, us, part) === 'stop' ? 'inactive' : 'active';
+function serviceChangesOf({ trace, prompt, exit }: Command, machine: string): readonly ServiceChange[] {
+  const stateAt = (part: string, us: number): ServiceChange['state'] =>
+    (partFaultOn(trace, us, part) === 'stop' && trace.viewStateAt(part, us)?.unit) || 'active';
   return trace
     .parts()
     .filter((part) => part.endsWith(`/${machine}`))
-    .map((part) =>
-      stamp(
-        part.split('/')[0] ?? '',
-        stateAt(part, exit?.atUs ?? prompt.atUs),
-        stateAt(part, prompt.atUs - 1),
-      ),
-    )
-    .filter(({ was }) => was !== undefined);
+    .flatMap((part) => {
+      const [was, state] = [stateAt(part, prompt.atUs - 1), stateAt(part, exit?.atUs ?? prompt.atUs)];
+      const field = stamp(part.split('/')[0] ?? '', UNIT_STATES[state], UNIT_STATES[was]);
+      return was === state ? [] : { ...field, state };
+    });
 }
 
 export function shellStateAt(

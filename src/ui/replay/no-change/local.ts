@@ -70,6 +70,13 @@ function onwardOf({ allCalls }: Exchange, { trace, action, exit, exchanges }: Co
     .filter((event): event is HopEvent => event.kind === 'hop' && event.role === 'request');
 }
 
+const UNIT_CHANGES = {
+  active: 'local.started',
+  inactive: 'local.stopped',
+  failed: 'local.unitFailed',
+  'auto-restart': 'local.unitLoops',
+} as const;
+
 function nameOf({ run, error, reads, effects, peer, hasWritten, hasEtcdGap }: Local): Name {
   if (hasEtcdGap) return 'local.etcdData';
   const known = error === '' ? undefined : ERRORS.find(([, kind]) => resultOf(run, kind))?.[0];
@@ -77,7 +84,7 @@ function nameOf({ run, error, reads, effects, peer, hasWritten, hasEtcdGap }: Lo
   if (hasWritten) return 'local.late';
   if (effects.machines.length > 0) return 'local.machines';
   const [service] = effects.services;
-  if (service) return service.value === 'active' ? 'local.started' : 'local.stopped';
+  if (service) return UNIT_CHANGES[service.state];
   if (effects.machine !== '') return peer === '' ? 'local.machine' : 'local.peer';
   if (error !== '') return reads.length > 0 ? 'local.checked' : 'local.error';
   if (run.flags['dry-run'] === 'client') return 'local.dryRun';

@@ -245,6 +245,9 @@ const COMMANDS: readonly (readonly [string, string, ...string[]])[] = [
   ['kubectl get pods --kubeconfig=/dev/null', 'unanswered.noConfig', 'running'],
   ['kubectl drain node-1 node-2 node-3 --pod-selector=app=web --timeout=1s', 'rejected.budget', 'error 429'],
   ['ssh node-3 systemctl stop kubelet', 'local.stopped', 'kubelet:', 'inactive'],
+  ['ssh node-2 systemctl stop containerd', 'local.stopped', 'containerd:', 'inactive'],
+  ['ssh node-2 systemctl restart kubelet', 'local.unitLoops', 'kubelet:', 'activating'],
+  ['ssh node-2 systemctl stop kubelet', 'local.stopped', 'activating', 'inactive'],
 ];
 
 const harness = openStoryHarness();
