@@ -16,12 +16,30 @@ const CROWDED = [
   'kubectl taint node node-2 example.com/dedicated-to-a-team=payments:NoSchedule',
 ];
 
+function spreadPod(name: string, topologyKey: string, minDomains?: number): string {
+  const labelSelector = { matchLabels: { run: name } };
+  const constraint = {
+    topologyKey,
+    minDomains,
+    maxSkew: 1,
+    whenUnsatisfiable: 'DoNotSchedule',
+    labelSelector,
+  };
+  const overrides = JSON.stringify({ spec: { topologySpreadConstraints: [constraint] } });
+  return `kubectl run ${name} --image=nginx:1.27 --overrides='${overrides}'`;
+}
+
 const RUNS = {
   crowded: playCase({ lines: CROWDED }),
   oversized: playCase({
     lines: [
       'kubectl run small --image=nginx:1.27',
       `kubectl run huge --image=nginx:1.27 --overrides='${HUGE}'`,
+      [
+        spreadPod('by-node', 'kubernetes.io/hostname'),
+        spreadPod('by-os', 'kubernetes.io/os'),
+        spreadPod('too-few', 'kubernetes.io/os', 2),
+      ].join('; '),
     ],
   }),
 };
@@ -48,4 +66,21 @@ test.each([
   });
   expect([wide?.problems, phone?.problems]).toEqual([[], []]);
   expect(wide?.texts).toContain(text);
+});
+
+test.each([
+  ['by-node', '0 on the emptiest node'],
+  ['by-os', 'in the emptiest domain'],
+  ['too-few', '0 (minDomains not met)'],
+])('the spread limit of Pod %s starts from "%s"', (name, text) => {
+  const { trace, roster } = RUNS.oversized;
+  const subjects = parseSubjects([`placement:pods/default/${name}`]);
+  const frame = stillFrameOf(
+    { trace, roster, us: trace.frontierUs },
+    subjects,
+    AREAS.wide,
+    translatorFor('en'),
+  );
+  expect(frameProblems(frame, AREAS.wide)).toEqual([]);
+  expect(textsOf(frame).join(' ')).toContain(text);
 });

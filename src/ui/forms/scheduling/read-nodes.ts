@@ -1,4 +1,5 @@
 /** Reads each node's row: its Pods, its marks, and what becomes of the followed Pod there. */
+import { lookupTable } from '../../../base/lookup.ts';
 import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
 import { matchesRequiredNodeAffinity } from '../../../kube/pods/node-selector.ts';
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
@@ -23,6 +24,7 @@ import { CORDON, hardTaintsOf, isEligible, isTolerated, nodeRuleOf, templateSpec
 
 const NODES_MAX = 3;
 const ZONE_LABEL = 'topology.kubernetes.io/zone';
+const DOMAINS = lookupTable<Spread['basis']>({ [ZONE_LABEL]: 'zone', 'kubernetes.io/hostname': 'node' });
 const WAIT_MIN_IN_SECONDS = 30;
 
 /** A Pod that is not on the node. One that is `barred` stays outside the track. */
@@ -267,6 +269,8 @@ export function nodeRowsOf(placement: Placement): readonly NodeRow[] {
 }
 
 export interface Spread {
+  /** What `fewest` is the count of. With too few domains for `minDomains`, it is 0. */
+  readonly basis: 'zone' | 'node' | 'domain' | 'minDomains';
   readonly colour: string;
   readonly counts: ReadonlyMap<string, number>;
   /** The Pods behind each count. */
@@ -299,11 +303,13 @@ export function readSpread(placement: Placement): Spread | undefined {
     pods.set(zone, [...(pods.get(zone) ?? []), ...matching.map((pod) => citePod(pod.object))]);
   }
   const counts = new Map([...pods].map(([zone, { length }]) => [zone, length]));
+  const hasTooFew = counts.size < (constraint.minDomains ?? 1);
   return {
+    basis: hasTooFew ? 'minDomains' : (DOMAINS[constraint.topologyKey] ?? 'domain'),
     counts,
     pods,
     colour: reading.cluster.colourOf(object),
-    fewest: counts.size < (constraint.minDomains ?? 1) ? 0 : Math.min(...counts.values()),
+    fewest: hasTooFew ? 0 : Math.min(...counts.values()),
     maxSkew: reading.has('hide:limit') ? undefined : constraint.maxSkew,
   };
 }

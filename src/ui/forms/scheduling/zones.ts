@@ -76,7 +76,13 @@ function zoneHead(
     title,
     tallyBox(zone, spread, isRefused, width, scale.subject * 1.9),
     hasRule && bold(t('form.placement.limit', { count: fewest + maxSkew }), scale.subject, TONES.bad),
-    hasRule && paragraph(t('form.placement.skew', { fewest, maxSkew }), scale.label, width, 'var(--t2)'),
+    hasRule &&
+      paragraph(
+        t(`form.placement.skew.${spread.basis}`, { fewest, maxSkew }),
+        scale.label,
+        width,
+        'var(--t2)',
+      ),
   );
 }
 
