@@ -89,3 +89,21 @@ test('a selected node is the door', () => {
   expect(entryPointFor(entryPoints, { kind: 'object', id: 'nodes/node-2' })?.address).toBe('192.0.2.11');
   expect(entryPointFor(entryPoints, null)?.node).toBe('node-1');
 });
+
+test('a Service without a cluster IP is not patched to NodePort', () => {
+  const withSpec = (name: string, spec: object) => {
+    const plain = service(name, 0);
+    return { ...plain, object: { ...plain.object, spec } };
+  };
+  const accessTo = (...all: readonly ReturnType<typeof withSpec>[]) =>
+    externalAccessTo(traceWith(...all), AT, { kind: 'object', id: 'services/default/db' });
+  const selector = { app: 'db' };
+  const headless = withSpec('db', { clusterIP: 'None', selector, ports: [{ port: 80, targetPort: 8080 }] });
+  expect(accessTo(headless)).toMatchObject({
+    remedy: 'kubectl expose service db --name=db-nodeport --port=80 --target-port=8080 --type=NodePort',
+  });
+  const twin = withSpec('db-nodeport', { ...service('', 30_080).object.spec, selector });
+  expect(accessTo(headless, twin)).toMatchObject({ kind: 'open', service: { name: 'db-nodeport' } });
+  expect(accessTo(withSpec('db', { clusterIP: 'None' })).kind).toBe('dns-only');
+  expect(accessTo(withSpec('db', { type: 'ExternalName', selector })).kind).toBe('dns-only');
+});

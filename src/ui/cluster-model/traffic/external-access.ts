@@ -10,6 +10,8 @@ import {
   type ServiceView,
 } from '../../trace/traffic/services.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import type { Service } from '../../../kube/types/service.ts';
+import { jsonEqual } from '../../../kube/json/value.ts';
 import { isAboutAddOn } from '../../../kube/relations/app.ts';
 
 /** How external clients reach the selection. */
@@ -26,6 +28,8 @@ export type ExternalAccess =
     }
   /** It is not exposed; `remedy` is the command that exposes it. */
   | { readonly kind: 'closed'; readonly target?: string; readonly name: string; readonly remedy: string }
+  /** An ExternalName Service, or a headless one without a selector. No node port can lead to it. */
+  | { readonly kind: 'dns-only'; readonly target: string; readonly name: string }
   /** There is no Service yet. */
   | { readonly kind: 'nothing' };
 
@@ -95,12 +99,33 @@ export function trafficTargetsAt(trace: TraceWindow, us: number): readonly Traff
   ];
 }
 
+/** Leaves room for the suffix in a name of 63 characters. */
+const NAME_LETTERS_MAX = 54;
+
+/** A node port needs a cluster IP, which cannot be added later. So a second Service selects the same Pods. */
+function accessWithoutClusterIp(trace: TraceWindow, us: number, service: ServiceView): ExternalAccess {
+  const { key, name, namespace, type } = service;
+  const specOf = (one: ServiceView) => (trace.objectAt(one.key, us)?.object as Service | undefined)?.spec;
+  const { selector = {}, ports: [first] = [] } = specOf(service) ?? {};
+  const subject = { target: key, name: `Service ${name}` };
+  if (type === 'ExternalName' || Object.keys(selector).length === 0) return { kind: 'dns-only', ...subject };
+  const twin = servicesAt(trace, us).find(
+    (one) => one.namespace === namespace && nodePortOf(one) > 0 && jsonEqual(specOf(one)?.selector, selector),
+  );
+  if (twin !== undefined) return accessToService(trace, us, twin);
+  const { port = 80, targetPort = port } = first ?? {};
+  const flags = `--name=${name.slice(0, NAME_LETTERS_MAX)}-nodeport --port=${port} --target-port=${targetPort}`;
+  const remedy = `kubectl expose service ${name}${inNamespace(namespace)} ${flags} --type=NodePort`;
+  return { kind: 'closed', ...subject, remedy };
+}
+
 function accessToService(trace: TraceWindow, us: number, service: ServiceView): ExternalAccess {
   const nodePort = nodePortOf(service);
   const isController = endpointsAt(trace, us, service).some(({ pod }) => isProxyPod(trace, us, pod));
   const behind = byIngress(trace, us, ({ backend }) => isController || backend === service.key);
   if (behind !== undefined && (isController || nodePort === 0)) return behind;
   if (nodePort > 0) return { kind: 'open', target: service.key, service, nodePort, host: '', path: '/' };
+  if (service.clusterIP === '') return accessWithoutClusterIp(trace, us, service);
   const { name, namespace } = service;
   const patch = `'{"spec":{"type":"NodePort"}}'`;
   const remedy = `kubectl patch service ${name}${inNamespace(namespace)} -p ${patch}`;

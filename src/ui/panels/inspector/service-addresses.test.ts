@@ -32,3 +32,8 @@ test('a selector is read as kubectl writes it', () => {
   );
   expect(formatServiceSelector(service({}))).toBe('');
 });
+
+test('an ExternalName Service has only its alias', () => {
+  const spec = { type: 'ExternalName', externalName: 'db.example.com', ports: [{ port: 80 }] };
+  expect(said({ spec })).toEqual(['db.example.com']);
+});

@@ -4,7 +4,7 @@
  */
 
 export interface ServiceAddress {
-  readonly kind: 'balancer' | 'nodePort' | 'clusterIP' | 'pods';
+  readonly kind: 'balancer' | 'nodePort' | 'clusterIP' | 'pods' | 'alias';
   /** Address and port; empty where the Service has no such address. */
   readonly address: string;
   /** Why there is no address; null where there is one. */
@@ -15,6 +15,7 @@ interface ServiceLike {
   readonly spec?: {
     readonly type?: string;
     readonly clusterIP?: string;
+    readonly externalName?: string;
     readonly selector?: Readonly<Record<string, string>>;
     readonly ports?: readonly {
       readonly port?: number;
@@ -31,11 +32,12 @@ export const formatServiceSelector = (service: unknown): string =>
     .map(([name, value]) => `${name}=${value}`)
     .join(',');
 
-/** From the load balancer to the Pods. */
+/** From the load balancer to the Pods. An ExternalName Service is only a DNS record. */
 export function serviceAddressesOf(service: unknown): readonly ServiceAddress[] {
-  const { spec, status } = service as ServiceLike;
-  const ports = spec?.ports ?? [];
-  const isHeadless = spec?.clusterIP === 'None';
+  const { spec = {}, status } = service as ServiceLike;
+  if (spec.type === 'ExternalName') return [{ kind: 'alias', address: spec.externalName ?? '', why: null }];
+  const ports = spec.ports ?? [];
+  const isHeadless = spec.clusterIP === 'None';
   const list = (of: (port: (typeof ports)[number]) => string) =>
     ports
       .map(of)
@@ -47,12 +49,12 @@ export function serviceAddressesOf(service: unknown): readonly ServiceAddress[] 
     {
       kind: 'balancer',
       address: ip === undefined ? '' : list(({ port }) => `${ip}:${port}`),
-      why: ip !== undefined ? null : spec?.type === 'LoadBalancer' ? 'pending' : 'onlyBalancer',
+      why: ip !== undefined ? null : spec.type === 'LoadBalancer' ? 'pending' : 'onlyBalancer',
     },
     { kind: 'nodePort', address: nodePorts, why: nodePorts === '' ? 'onlyNodePort' : null },
     {
       kind: 'clusterIP',
-      address: isHeadless ? '' : list(({ port }) => `${spec?.clusterIP ?? ''}:${port}`),
+      address: isHeadless ? '' : list(({ port }) => `${spec.clusterIP ?? ''}:${port}`),
       why: isHeadless ? 'headless' : null,
     },
     { kind: 'pods', address: list(({ port, targetPort }) => `:${targetPort ?? port}`), why: null },

@@ -30,6 +30,20 @@ export function ServiceFacts({ id, service }: { readonly id: string; readonly se
   );
   const [closed] = closedPorts.values();
   const ready = endpoints.filter(({ isReady }) => isReady).length;
+  const path = (
+    <ol className={own.requestPath}>
+      {addresses.map((entry, i) => (
+        <AddressLine key={entry.kind} entry={entry} number={i + 1} isLast={i === addresses.length - 1} />
+      ))}
+    </ol>
+  );
+  if (view.type === 'ExternalName')
+    return (
+      <Section title={t('inspector.service.addresses')}>
+        {path}
+        <p className={css.note}>{t('inspector.service.alias')}</p>
+      </Section>
+    );
   return (
     <>
       <Section title={t('inspector.service.endpoints', { n: ready })}>
@@ -64,11 +78,7 @@ export function ServiceFacts({ id, service }: { readonly id: string; readonly se
         ))}
       </Section>
       <Section title={t('inspector.service.addresses')} end={<SendRequests />}>
-        <ol className={own.requestPath}>
-          {addresses.map((entry, i) => (
-            <AddressLine key={entry.kind} entry={entry} number={i + 1} isLast={i === addresses.length - 1} />
-          ))}
-        </ol>
+        {path}
         {view.clusterIP !== '' && (
           <p className={css.note}>{t(`inspector.service.${ping}`, { ip: view.clusterIP })}</p>
         )}

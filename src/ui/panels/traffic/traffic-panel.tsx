@@ -50,6 +50,7 @@ export function TrafficPanel() {
         </div>
       )}
       {way.kind === 'nothing' && <p>{t('traffic.nothing')}</p>}
+      {way.kind === 'dns-only' && <p>{t('traffic.dnsOnly', { name: way.name })}</p>}
       {way.kind === 'closed' && <Closed name={way.name} remedy={way.remedy} />}
       {way.kind === 'open' && <Open way={way} />}
       <ResponseCounts />
