@@ -1,5 +1,15 @@
+import { expect, test } from 'vitest';
+import { diagnose } from '../../diagnose.ts';
+import { formatChains } from '../../report.ts';
 import type { App, Draft } from '../../testing/app.ts';
-import { type Breakage, testBreakages, testNoProblems } from '../../testing/breakage.ts';
+import {
+  type Breakage,
+  FIRST_SEED,
+  SMALL_CLUSTER,
+  startCluster,
+  testBreakages,
+  testNoProblems,
+} from '../../testing/breakage.ts';
 
 /** Adds a second container, so that the app's own server and probe stay as they are. */
 const addContainer = ({ podSpec }: App, fields: Draft) =>
@@ -260,3 +270,12 @@ testNoProblems([
     waitInSeconds: 60,
   },
 ]);
+
+test('a container keeps restarting only after its second exit', () => {
+  const cluster = startCluster(SMALL_CLUSTER, FIRST_SEED);
+  cluster.type(`kubectl run app --image=busybox:1.36 -- sh -c 'sleep 15; exit 1'`);
+  cluster.wait(25);
+  expect(formatChains(diagnose(cluster.snapshot()))).toContain('has exited once');
+  cluster.wait(20);
+  expect(formatChains(diagnose(cluster.snapshot()))).toContain('keeps restarting');
+});

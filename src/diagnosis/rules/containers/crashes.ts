@@ -35,7 +35,7 @@ import {
 import { explainCommandLine, explainUnsetVariable } from './command-lines.ts';
 import { explainFileError, explainMissingFile } from './missing-files.ts';
 import { explainDependency } from './dependencies.ts';
-import { killingProbeOf, unrecoveredExit } from './exits.ts';
+import { exitCountOf, killingProbeOf, unrecoveredExit } from './exits.ts';
 import { explainDataDirectory, explainScript } from './known-exits.ts';
 import {
   explainPlannedExit,
@@ -244,7 +244,8 @@ function exitLinks(
   const code = restartsAfter(spec, pod.object.spec, exit.exitCode)
     ? 'container.restarts'
     : 'container.failed';
-  const exited = { ...linkTo(pod, text(code, names), evidence), container: spec.name };
+  const claim = text(code, { ...names, exits: exitCountOf(container) });
+  const exited = { ...linkTo(pod, claim, evidence), container: spec.name };
   if (error === undefined || exit.reason === 'OOMKilled') return [exited];
   const isOutbound = NETWORK_ERROR.test(error.quote) && PUBLIC_HOST.test(error.quote);
   const notes = isOutbound ? [{ text: text('container.no-internet') }] : [];

@@ -23,13 +23,15 @@ export function killingProbeOf(container: ContainerCase, exit: Exit): 'liveness'
   );
 }
 
+export const exitCountOf = ({ status }: ContainerCase): number =>
+  (status.restartCount ?? 0) + (status.state?.running ? 0 : 1);
+
 /** Someone stopped the container once, or changed its image. */
 function isOneOff(container: ContainerCase, exit: Exit): boolean {
-  const { pod, spec, status } = container;
+  const { pod, spec } = container;
   if (!mayBeRequested(exit) || killingProbeOf(container, exit) !== undefined) return false;
   if (containerEvent(container, 'Killing', 'definition changed')) return true;
-  const exits = (status.restartCount ?? 0) + (status.state?.running ? 0 : 1);
-  if (exits >= 2 || pod.object.status?.phase === 'Failed') return false;
+  if (exitCountOf(container) >= 2 || pod.object.status?.phase === 'Failed') return false;
   // A server that is asked to stop exits with 0 too, so a single clean exit is suspect only if it came early.
   const isScript = programOf(spec)[0] !== 'image' && !isMirrorPod(pod.object);
   return exit.exitCode !== 0 || lastedInSeconds(container, exit) > (isScript ? 60 : 3);

@@ -3,7 +3,7 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import { diagnose } from '../../diagnose.ts';
 import { formatChains } from '../../report.ts';
 import { generateApp } from '../../testing/app.ts';
-import { FIRST_SEED, startCluster, type TestCluster } from '../../testing/breakage.ts';
+import { FIRST_SEED, SMALL_CLUSTER, startCluster, type TestCluster } from '../../testing/breakage.ts';
 import {
   addClient,
   addIngress,
@@ -11,7 +11,9 @@ import {
   get,
   INGRESS,
   NETWORKING,
+  NODE_PORT,
   ownUrl,
+  send,
   sendToIngress,
 } from '../../testing/network.ts';
 
@@ -62,4 +64,17 @@ describe('reports nothing', () => {
     cluster.wait(10);
     expect(report(cluster)).toBe(HEALTHY);
   });
+});
+
+test('external requests that have stopped are in the past tense', () => {
+  const cluster = startCluster(SMALL_CLUSTER, FIRST_SEED);
+  cluster.type(`kubectl create service nodeport web --tcp=80 --node-port=${NODE_PORT}`);
+  cluster.wait(15);
+  const reportAt = (perSecond: number) => {
+    send(cluster, NODE_PORT, { perSecond });
+    cluster.wait(3);
+    return formatChains(diagnose(cluster.snapshot()));
+  };
+  expect(reportAt(5)).toMatch(/External requests to \S+ fail\b/);
+  expect(reportAt(0)).toMatch(/An external request to \S+ failed/);
 });

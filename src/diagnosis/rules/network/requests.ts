@@ -37,9 +37,10 @@ function symptomOf(attempt: Attempt, snapshot: Snapshot): Link {
   const url = `${host || address}${port === 80 ? '' : `:${port}`}${path === '/' ? '' : path}`;
   if (from.pod === undefined) {
     const header = host === address ? '' : ` -H 'Host: ${host}'`;
+    const isOver = oneOffAtUsOf(attempt, snapshot) !== undefined;
     return linkAt(
       CLIENTS,
-      text('request.external', { url }),
+      text('request.external', { url, isOver: Number(isOver) }),
       `curl -i${header} http://${address}:${port}${path}`,
       outcomeText(attempt),
     );
@@ -105,8 +106,7 @@ function check(subject: string, snapshot: Snapshot): readonly Finding[] {
   return after([symptom], [isStarting ? first : { ...first, rootCause }, ...rest]);
 }
 
-function oneOffAtUs(subject: string, snapshot: Snapshot): number | undefined {
-  const attempt = attemptsIn(snapshot).get(subject) as Attempt;
+function oneOffAtUsOf(attempt: Attempt, snapshot: Snapshot): number | undefined {
   const clients = clientsIn(snapshot);
   if (attempt.isExternal)
     return clients?.perSecond === 0 && attempt.outcome !== PENDING ? clients.recentAtUs : undefined;
@@ -118,5 +118,5 @@ export const requestRule: Rule = {
   resource: REQUESTS,
   subjects: (snapshot) => [...attemptsIn(snapshot).keys()],
   check,
-  oneOffAtUs,
+  oneOffAtUs: (subject, snapshot) => oneOffAtUsOf(attemptsIn(snapshot).get(subject) as Attempt, snapshot),
 };
