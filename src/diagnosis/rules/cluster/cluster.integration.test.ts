@@ -55,6 +55,10 @@ testBreakages([
   overSsh('cp-1', `mv ${MANIFESTS}/kube-scheduler.yaml /tmp`, 'finds no manifest'),
   overSsh('cp-1', `sed -i 's/- kube-scheduler/- scheduler/' ${MANIFESTS}/kube-scheduler.yaml`, '`scheduler`'),
   overSsh('cp-1', `cp ${MANIFESTS}/kube-scheduler.yaml ${MANIFESTS}/old.yaml`, 'old.yaml', 'overrides'),
+  {
+    ...overSsh('cp-1', 'rm .kube/config; kubectl get nodes', '`/root/.kube/config`', 'admin.conf'),
+    waitInSeconds: 1,
+  },
 ]);
 
 testBreakages([
@@ -64,6 +68,7 @@ testBreakages([
     after: inject([{ kind: 'power-off', machine: 'node-2' }]),
     waitInSeconds: 400,
     names: () => ['node-2', 'powered off'],
+    omits: ['power-off'],
     healsInSeconds: 60,
   },
   {
@@ -92,7 +97,8 @@ testBreakages([
     name: 'a full disk',
     before: onEveryNode,
     after: inject([{ kind: 'disk-full', machine: 'node-1' }]),
-    names: () => ['node-1', 'disk-full'],
+    names: () => ['node-1', 'is full'],
+    omits: ['disk-full'],
   },
   {
     name: 'a stopped scheduler',

@@ -94,6 +94,12 @@ test.each([
     'The command line was refused: `error: unknown flag: --replica',
   ],
   ['kubectl exec tool -- cat /none', 'Cause unknown. The command exited with code 1'],
+  ['ssh cp-1 KUBECONFIG=/none kubectl get nodes', '`KUBECONFIG` names `/none`'],
+  ['kubectl get nodes --kubeconfig=/dev/null', 'names no server'],
+  [
+    'kubectl config set-cluster kubernetes --server=https://127.0.0.1:6553; kubectl get nodes',
+    'tried `127.0.0.1:6553`',
+  ],
   ['docker run nginx', 'Kube Orrery does not simulate'],
 ])('%s starts a chain that stays out of the problem bar', (line, expected) => {
   const chains = chainsAfter(line);
@@ -188,4 +194,14 @@ test("a chain's commands and fix reach the default namespace from another contex
   for (const action of chain.fix?.actions ?? []) cluster.act(action);
   cluster.wait(5);
   expect(diagnose(cluster.snapshot())).toEqual([]);
+});
+
+test('a refused connection is still explained once the API server is back', () => {
+  const cluster = base.fork();
+  cluster.act({ kind: 'fault', fault: { kind: 'stop', part: 'kube-apiserver/cp-1' } });
+  cluster.type('ssh cp-1 kubectl get nodes');
+  cluster.wait(2);
+  cluster.act({ kind: 'heal-all' });
+  cluster.wait(3);
+  expect(formatChains(diagnose(cluster.snapshot()))).toContain('Nothing was listening on');
 });

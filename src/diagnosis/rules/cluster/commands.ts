@@ -1,4 +1,5 @@
 /** Commands that hang or time out. They lead to the API server, or to the objects that they wait for. */
+import { resultOf } from '../../../protocol/program-call.ts';
 import { excerpt, linkAt } from '../../findings.ts';
 import { namespaceOfCommand } from '../../objects.ts';
 import { API_SERVER, faultKey, outagesOf } from '../../outages.ts';
@@ -11,8 +12,10 @@ const NO_ANSWER = /timed? ?out|deadline|refused|Unable to connect|unable to hand
 const AWAITED = ['deployments.apps', 'statefulsets.apps', 'daemonsets.apps', 'jobs.batch', 'pods'];
 
 function stalledCommands({ trace }: Snapshot): readonly TerminalCommand[] {
-  return (trace?.commands ?? []).filter(({ isLatest, line, exit, startedAtUs, stderr }) => {
+  return (trace?.commands ?? []).filter(({ isLatest, line, exit, startedAtUs, stderr, calls }) => {
     if (!isLatest || !line.includes('kubectl')) return false;
+    // Without a kubeconfig, the command fails whatever the state of the cluster.
+    if (calls.some((call) => resultOf(call, 'no-connection')?.failure === 'noConfig')) return false;
     if (exit === undefined) return (trace?.nowUs ?? 0) - startedAtUs >= HANGING_IN_US;
     return exit.code !== 0 && stderr.some((message) => NO_ANSWER.test(message));
   });

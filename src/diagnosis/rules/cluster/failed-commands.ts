@@ -1,5 +1,6 @@
 /** The chain of a failed command that no rule explains: its own error, and who refused it. */
-import type { ProgramResult } from '../../../protocol/program-call.ts';
+import { type ProgramResult, resultsOf } from '../../../protocol/program-call.ts';
+import type { Text } from '../../../protocol/text.ts';
 import type { RootCause } from '../../chain.ts';
 import { looksLikeError } from '../../evidence/log-quote.ts';
 import { causeAt, excerpt, linkAt, unknownCauseAt } from '../../findings.ts';
@@ -42,6 +43,18 @@ const SERVER_REFUSAL =
 /** The exit code after Ctrl-C. */
 const INTERRUPTED = 130;
 
+/** Why a client has not reached kube-apiserver. An outage that still lasts has a rule of its own. */
+function connectionCauseOf(results: readonly ProgramResult[]): Text | undefined {
+  const { failure, address = '', missingConfig } = resultsOf({ results }, 'no-connection').at(-1) ?? {};
+  if (missingConfig) {
+    const { isFromVariable, path } = missingConfig;
+    return text(isFromVariable ? 'cause.kubeconfig-variable' : 'cause.no-kubeconfig', { address, path });
+  }
+  if (failure === 'noConfig') return text('cause.no-server', { address });
+  if (failure === 'address') return text('cause.wrong-server', { address });
+  return failure === 'refused' ? text('cause.connection-refused', { address }) : undefined;
+}
+
 function causeOf({ key, line, calls, exit }: TerminalCommand, error: string): RootCause {
   const results = calls.flatMap((call) => call.results);
   const kinds = results.map(({ kind }) => kind);
@@ -51,6 +64,8 @@ function causeOf({ key, line, calls, exit }: TerminalCommand, error: string): Ro
   if (isNotice || kinds.some((kind) => GAPS.has(kind))) return causeAt(key, text('cause.command-gap'));
   const typo = fullWidthAdvice(line, error);
   if (typo !== undefined) return causeAt(key, typo);
+  const connection = connectionCauseOf(results);
+  if (connection !== undefined) return causeAt(key, connection);
   if (SERVER_REFUSAL.test(error)) return causeAt(key, text('cause.server-refused', { message }));
   return kinds.some((kind) => CLIENT_REFUSALS.has(kind))
     ? causeAt(key, text('cause.client-refused', { message }))

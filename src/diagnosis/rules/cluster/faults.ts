@@ -69,7 +69,7 @@ const injected: Rule = {
     const quorum = quorumOf(snapshot);
     if (quorum?.faults.includes(active)) return { links, rootCause: quorum.rootCause, fix: quorum.fix };
     const ends = endsOfFault(fault);
-    const code = ends ? 'cause.link-fault' : (`cause.${fault.kind}` as 'cause.stop');
+    const code = `cause.${fault.kind}` as 'cause.stop';
     return {
       links,
       rootCause: causeAt(
@@ -77,7 +77,6 @@ const injected: Rule = {
         text(code, {
           ...claim.params,
           value: ends ? `${fault.kind} ${ends.a} ${ends.b}` : fault.kind,
-          kind: fault.kind,
         }),
       ),
       fix: { title: text('fix.heal', { target }), actions: [{ kind: 'heal', fault: id }] },

@@ -42,10 +42,7 @@ export const quorumOf = perSnapshot((snapshot): LostQuorum | undefined => {
     ),
   ];
   if (faults.length === 0) return undefined;
-  const causes = new Set(
-    faults.map(({ fault }) => ('machine' in fault ? `${fault.kind} ${fault.machine}` : fault.kind)),
-  );
-  const params = { ...counts, members: codeList(down), value: down.join(), faults: codeList([...causes]) };
+  const params = { ...counts, members: codeList(down), value: down.join() };
   return {
     down,
     counts,
