@@ -102,9 +102,13 @@ test('a stray step is removed and comes back with its text, but not one that oth
   await button(page, 'Remove step').click();
   await expect(page.getByRole('dialog')).not.toContainText('get podz');
   await expect(button(page, 'Preview')).toBeEnabled();
-  await button(page, 'Undo removal').click();
+  await button(page, 'Remove question').first().click();
+  await page.getByRole('combobox', { name: 'View', exact: true }).first().selectOption('objects');
+  await page.keyboard.press('Escape');
+  await page.input(() => page.session.set({ overlay: 'lesson-maker' }));
+  for (let i = 0; i < 3; i += 1) await button(page, 'Undo').click();
   await expect(page.getByRole('dialog')).toContainText('My own words.');
-  await expect(button(page, 'Undo removal')).toHaveCount(0);
+  await expect(button(page, 'Undo')).toHaveCount(0);
 });
 
 test('a preview leads back to the editor', async () => {
@@ -128,6 +132,13 @@ test('a mistake that the editor has no field for leads to a text editor', async 
   await expect(page.getByRole('dialog')).toContainText(/text editor.*Line \d+: unknown key "wiat"/);
 });
 
+test('the editor shows a draft in the language that it is written in', async () => {
+  const page = await openEditor(LESSON);
+  await expect(field(page, 'Title')).toHaveValue('Mine');
+  await edit(page, LESSON.replace('--- en\n# Mine', '--- zh-CN\n# 我的课'));
+  await expect(field(page, 'Title')).toHaveValue('我的课');
+});
+
 test('a broken file that is dropped on the open editor says why it does not open', async () => {
   const page = await openEditor(LESSON);
   await expect(field(page, 'Title')).toHaveValue('Mine');
@@ -135,12 +146,17 @@ test('a broken file that is dropped on the open editor says why it does not open
   await expect(page.getByRole('dialog')).toContainText('other.lesson:15 unknown key "wiat"');
 });
 
-test("the editor shows a step's wait, and lists each choice once", async () => {
+test("the editor shows a step's wait, lists each choice once, and keeps them on Escape", async () => {
   const page = await openEditor(LESSON);
   await expect(page.getByRole('dialog')).toContainText('Then 3s of simulated time passes.');
   await field(page, 'Choices, separated by commas').fill('Pending, Running, Pending');
   await field(page, 'Title').click();
   await expect(field(page, 'Choices, separated by commas')).toHaveValue('Pending, Running');
+
+  await field(page, 'Choices, separated by commas').fill('Pending, Running, Failed');
+  await page.keyboard.press('Escape');
+  await page.input(() => page.session.set({ overlay: 'lesson-maker' }));
+  await expect(field(page, 'Choices, separated by commas')).toHaveValue('Pending, Running, Failed');
 });
 
 test('Share says that a link does not contain a lesson from a file', async () => {

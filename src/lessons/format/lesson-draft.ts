@@ -3,7 +3,7 @@ import { TOO_DEEP, tooDeepLineOf } from '../../base/encoding/yaml-nesting.ts';
 import type { FileProblem } from '../../base/schema/file-problem.ts';
 import type { LessonLocale, LessonTexts, StepCaption } from './lesson.ts';
 import { splitLessonFile, UNWRITTEN_TEXT } from './lesson-file.ts';
-import { readTexts } from './read-texts.ts';
+import { isNotesId, readTexts } from './read-texts.ts';
 
 /** A step as it stands in the file: the word for its kind with its text id, and whatever else it has. */
 export type DraftStep = Readonly<Record<string, unknown>>;
@@ -68,9 +68,17 @@ function paragraph(text: string): string {
   return line === '' ? UNWRITTEN_TEXT : line.replace(/^(#+|---) /, '$1\u00A0');
 }
 
+/** One paragraph that keeps its line breaks. */
+function notesParagraph(text: string): string {
+  const lines = text.trim().split('\n');
+  return lines.map((line) => (line.trim() === '' ? '' : paragraph(line))).join('\\\n') || UNWRITTEN_TEXT;
+}
+
 function markdownOf({ title, line, said }: LessonTexts): string {
-  const section = ([id, { what, why }]: readonly [string, StepCaption]): string =>
-    [`## ${id}`, paragraph(what), ...(why.trim() === '' ? [] : [paragraph(why)])].join('\n\n');
+  const section = ([id, { what, why }]: readonly [string, StepCaption]): string => {
+    const write = isNotesId(id) ? notesParagraph : paragraph;
+    return [`## ${id}`, write(what), ...(why.trim() === '' ? [] : [write(why)])].join('\n\n');
+  };
   return `${[`# ${paragraph(title)}`, paragraph(line), ...Object.entries(said).map(section)].join('\n\n')}\n`;
 }
 

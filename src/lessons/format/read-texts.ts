@@ -22,7 +22,7 @@ export function readTexts(file: string, markdown: string, problems: FileProblem[
   for (const { level, name, line, paragraphs } of sections.slice(head?.level === 1 ? 1 : 0)) {
     for (const text of faultsOf({ level, name, paragraphs }, lines)) complain(line, text);
     lines.set(name, line);
-    said[name] = { what: paragraphs[0] ?? '', why: paragraphs[1] ?? '' };
+    said[name] = { what: paragraphs[0] ?? '', why: paragraphs.slice(1).join(' ') };
   }
   if (head !== undefined && head.paragraphs.length !== 1)
     complain(head.line, 'below the title stand a few words for the shelf, as one paragraph');
@@ -56,7 +56,8 @@ function sectionsOf(markdown: string): readonly Section[] {
     .split('\n')
     .forEach((text, i) => {
       const heading = /^(#+) \s*(.*)$/.exec(text);
-      const paragraphs = sections.at(-1)?.paragraphs;
+      const { name = '', paragraphs } = sections.at(-1) ?? {};
+      const join = isNotesId(name) ? joinNotesLines : joinWrappedLines;
       if (heading !== null) {
         sections.push({
           level: heading[1]?.length ?? 0,
@@ -67,13 +68,19 @@ function sectionsOf(markdown: string): readonly Section[] {
         open = false;
       } else if (text.trim() === '') open = false;
       else if (paragraphs !== undefined) {
-        if (open) paragraphs.push(joinWrappedLines(paragraphs.pop() ?? '', text.trim()));
+        if (open) paragraphs.push(join(paragraphs.pop() ?? '', text.trim()));
         else paragraphs.push(text.trim());
         open = true;
       }
     });
   return sections;
 }
+
+export const isNotesId = (id: string): boolean => id.endsWith('.notes');
+
+/** As in Markdown, a backslash at the end of a line keeps the line break. */
+const joinNotesLines = (before: string, after: string): string =>
+  before.endsWith('\\') ? `${before.slice(0, -1)}\n${after}` : joinWrappedLines(before, after);
 
 /** Chinese has no blanks between words, so none where a line was broken. */
 export function joinWrappedLines(before: string, after: string): string {

@@ -186,6 +186,8 @@ test('a command that is typed while Pods start changes neither the prediction no
 
   const { draft, podsAt, phasesAt } = await playDraft(session);
   expect(draft.plan.steps[1]).toMatchObject({ choose: [2, 3, 4], answer: { at: 'expose-deployment-shop' } });
+  // The last command only reads, so the learner runs the one before it.
+  expect(draft.plan.steps.flatMap((step) => step['break'] ?? [])).toEqual(['expose-deployment-shop.you']);
   expect(phasesAt('expose-deployment-shop')).toEqual(['Running', 'Running', 'Running']);
   expect(draft.texts.en?.said['create-deployment-shop']?.what).toMatch(/pulls the image/);
   const nodes = podsAt('create-deployment-shop').map(({ object }) => fieldAtPath(object, 'spec.nodeName'));

@@ -11,6 +11,7 @@ import {
   hasPodsInTransition,
   lastActivityUs,
 } from './effects.ts';
+import { onlyReads } from './only-reads.ts';
 import { podKeyPattern, nameOfKey } from './pod-key-pattern.ts';
 import { type QuestionCandidate, questionCandidatesAt } from './questions.ts';
 
@@ -73,8 +74,12 @@ export function draftOfRun(run: RecordedRun): GeneratedDraft {
   const stretches = segmentsOf(run);
   const writer = new Writer(run);
   const done = stretches.filter(({ act }) => act !== null);
-  // The reader breaks what the teacher broke; where that was nothing, the last act is the reader's.
-  const offered = done.find(({ act }) => act !== null && isFault(act)) ?? done.at(-1);
+  // The reader breaks what the teacher broke; where that was nothing, the last change is the reader's.
+  const lastChange = acts.findLast((entry) => !leftOut.includes(entry) && !onlyReads(trace.events, entry));
+  const offered =
+    done.find(({ act }) => act !== null && isFault(act)) ??
+    done.findLast(({ atUs }) => atUs === lastChange?.atUs) ??
+    done.at(-1);
   const asked = done.find((stretch) => stretch !== offered) ?? offered;
   const deciding = done.find(
     (stretch) => stretch.atUs >= (asked?.atUs ?? 0) && !isInterrupted(trace, stretch),

@@ -23,6 +23,8 @@ export const draftStore = createStore(() => ({
   /** The draft is still as it came from a file or a session. */
   isUnedited: false,
   isUnsaved: false,
+  /** The draft before each of the latest changes to its steps. Editing a text ends the offer to undo them. */
+  undoable: [] as readonly LessonDraft[],
 }));
 
 // Otherwise an edit in this tab would save a stale copy over the other tab's edits.
@@ -30,7 +32,12 @@ followStorage(KEY, () =>
   draftStore.setState(({ draft, previous, isUnsaved }) =>
     isUnsaved
       ? {}
-      : { draft: loadDraft(KEY) ?? draft, previous: loadDraft(PREVIOUS_KEY) ?? previous, isUnedited: false },
+      : {
+          draft: loadDraft(KEY) ?? draft,
+          previous: loadDraft(PREVIOUS_KEY) ?? previous,
+          isUnedited: false,
+          undoable: [],
+        },
   ),
 );
 
@@ -44,12 +51,29 @@ function store(key: string, draft: LessonDraft): boolean {
   }
 }
 
-export function saveDraft(draft: LessonDraft): void {
-  draftStore.setState({ draft, isUnedited: false, isUnsaved: !store(KEY, draft) });
+/** The previous draft, until the browser has stored it. Its only stored copy is still under `KEY`. */
+let unstored: LessonDraft | null = null;
+
+export function saveDraft(draft: LessonDraft, undoable: readonly LessonDraft[] = []): void {
+  if (unstored !== null && store(PREVIOUS_KEY, unstored)) unstored = null;
+  const isUnsaved = unstored !== null || !store(KEY, draft);
+  draftStore.setState({ draft, isUnedited: false, isUnsaved, undoable });
+}
+
+/** A change to the steps can drop texts, or settings from a file that no field offers, so it can be undone. */
+export function editDraft(next: LessonDraft): void {
+  const { draft, undoable } = draftStore.getState();
+  saveDraft(next, draft === null || draft.plan === next.plan ? [] : [...undoable, draft]);
+}
+
+export function undoEdit(): void {
+  const { undoable } = draftStore.getState();
+  const before = undoable.at(-1);
+  if (before !== undefined) saveDraft(before, undoable.slice(0, -1));
 }
 
 function setAside(previous: LessonDraft | null): void {
-  if (previous !== null) store(PREVIOUS_KEY, previous);
+  unstored = previous;
   draftStore.setState({ previous });
 }
 

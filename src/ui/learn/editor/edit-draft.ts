@@ -9,13 +9,19 @@ const NO_WORDS: StepCaption = { what: '', why: '' };
 export const draftTextsOf = (draft: LessonDraft, locale: LessonLocale): LessonTexts =>
   draft.texts[locale] ?? NOTHING;
 
-/** The draft with other texts in a language. */
+const isBlank = ({ title, line, said }: LessonTexts): boolean =>
+  title + line === '' && Object.values(said).every(({ what, why }) => what + why === '');
+
+/** The draft with other texts in a language. A second language is dropped once it is empty: a lesson needs only one. */
 export function withTexts(
   draft: LessonDraft,
   locale: LessonLocale,
   change: Partial<LessonTexts>,
 ): LessonDraft {
-  return { ...draft, texts: { ...draft.texts, [locale]: { ...draftTextsOf(draft, locale), ...change } } };
+  const own = { ...draftTextsOf(draft, locale), ...change };
+  const { [locale]: _before, ...others } = draft.texts;
+  const isDropped = isBlank(own) && Object.keys(others).length > 0;
+  return { ...draft, texts: isDropped ? others : { ...draft.texts, [locale]: own } };
 }
 
 export function withStepText(

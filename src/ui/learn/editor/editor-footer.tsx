@@ -8,7 +8,7 @@ import { customLessonId } from '../../lesson-state/custom-lessons.ts';
 import { previewedLesson } from '../../lesson-state/previewed-lesson.ts';
 import { useSession } from '../../session/hooks.ts';
 import { StorageNote } from '../../widgets/storage-notice/storage-note.tsx';
-import { draftStore } from './draft-storage.ts';
+import { draftStore, undoEdit } from './draft-storage.ts';
 import css from './lesson-editor.module.css';
 import { openLessonFile } from './open-lesson.ts';
 
@@ -20,8 +20,6 @@ interface Props {
   /** The number of problems that are shown beside their fields. */
   readonly count: number;
   readonly warningCount: number;
-  /** Set while the last change was the removal of a step. */
-  readonly onUndo: (() => void) | undefined;
 }
 
 function showFirstProblem({ currentTarget }: MouseEvent): void {
@@ -30,10 +28,11 @@ function showFirstProblem({ currentTarget }: MouseEvent): void {
 }
 
 /** Says whether the draft is a valid lesson, and previews or saves it. */
-export function EditorFooter({ name, content, broken, count, warningCount, onUndo }: Props) {
+export function EditorFooter({ name, content, broken, count, warningCount }: Props) {
   const t = useText();
   const session = useSession();
   const isUnsaved = useStore(draftStore, (state) => state.isUnsaved);
+  const canUndo = useStore(draftStore, (state) => state.undoable.length > 0);
   const isSound = count === 0 && broken.length === 0;
   const verdict =
     warningCount > 0
@@ -56,7 +55,7 @@ export function EditorFooter({ name, content, broken, count, warningCount, onUnd
         {t('maker.try')}
       </Button>
       <Button onClick={() => saveFile(name, content)}>{t('maker.save')}</Button>
-      {onUndo && <Button onClick={onUndo}>{t('maker.remove.undo')}</Button>}
+      {canUndo && <Button onClick={undoEdit}>{t('maker.undo')}</Button>}
       <span role="status">
         {isSound ? (
           verdict

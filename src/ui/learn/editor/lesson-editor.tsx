@@ -22,7 +22,7 @@ import { recordedRunOf } from './recorded-run.ts';
 import { draftOfRun } from './draft-of-run.ts';
 import { type DraftProblem, draftProblems } from './draft-problems.ts';
 import { draftTextsOf, withoutStep, withTexts } from './edit-draft.ts';
-import { draftAtRisk, draftStore, replaceDraft, restorePreviousDraft, saveDraft } from './draft-storage.ts';
+import { draftAtRisk, draftStore, editDraft, replaceDraft, restorePreviousDraft } from './draft-storage.ts';
 import { EditorFooter } from './editor-footer.tsx';
 import css from './lesson-editor.module.css';
 import { LessonFileButton } from './lesson-file-button.tsx';
@@ -64,7 +64,7 @@ export function LessonEditor() {
       ) : isPending ? (
         <p aria-busy>{t('shell.loading')}</p>
       ) : (
-        <Editor draft={draft} onChange={saveDraft} onReplace={replace} onFile={edit} />
+        <Editor draft={draft} onChange={editDraft} onReplace={replace} onFile={edit} />
       )}
     </Sheet>
   );
@@ -142,9 +142,8 @@ const LANGUAGES = ['en', 'zh-CN'] as const;
 /** The lesson's head, its steps, and what can be done with it. */
 function Written({ draft, offers, onChange }: WrittenProps) {
   const t = useText();
-  const [locale, setLocale] = useState<LessonLocale>(() =>
-    draft.texts[t.locale] === undefined && draft.texts.en !== undefined ? 'en' : t.locale,
-  );
+  const [chosen, setLocale] = useState<LessonLocale>();
+  const locale = chosen ?? [t.locale, ...LANGUAGES].find((one) => one in draft.texts) ?? t.locale;
   const texts = draftTextsOf(draft, locale);
   const problems = draftProblems(draft, locale);
   const name = fileNameOf(texts.title, 'lesson');
@@ -153,12 +152,6 @@ function Written({ draft, offers, onChange }: WrittenProps) {
   const warnings = useMemo(() => lessonWarnings(read), [read]);
   const of = (step: number) => [...problems, ...warnings].filter((problem) => problem.step === step);
   const forms = useOfferedForms();
-  const [removal, setRemoval] = useState<{ readonly before: LessonDraft; readonly after: LessonDraft }>();
-  const remove = (at: number) => {
-    const after = withoutStep(draft, at);
-    setRemoval({ before: draft, after });
-    onChange(after);
-  };
   return (
     <>
       <div className={css.row}>
@@ -198,7 +191,7 @@ function Written({ draft, offers, onChange }: WrittenProps) {
             key={JSON.stringify(Object.values(step)[0])}
             {...{ draft, at, locale, offers, forms, onChange }}
             problems={of(at)}
-            onRemove={() => remove(at)}
+            onRemove={() => onChange(withoutStep(draft, at))}
           />
         ))}
       </ol>
@@ -207,7 +200,6 @@ function Written({ draft, offers, onChange }: WrittenProps) {
         broken={read.problems}
         count={problems.length}
         warningCount={warnings.length}
-        onUndo={removal?.after === draft ? () => onChange(removal.before) : undefined}
       />
     </>
   );

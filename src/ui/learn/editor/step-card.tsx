@@ -23,6 +23,7 @@ import { previewStep, StepViewFields } from './step-view-fields.tsx';
 import { checkTextsOf } from './step-manifest.ts';
 import { StepManifestFields } from './step-manifest-fields.tsx';
 import { TextAreaField } from './text-area-field.tsx';
+import { useListInput } from './use-list-input.ts';
 
 interface Props {
   readonly draft: LessonDraft;
@@ -138,7 +139,7 @@ function OptionalText({
   return (
     <TextAreaField
       label={label}
-      value={why === '' ? what : `${what} ${why}`}
+      value={why === '' ? what : `${what}\n\n${why}`}
       onChange={(value) => onChange(withOptionalText(draft, locale, id, value))}
     />
   );
@@ -220,6 +221,9 @@ function StepQuestion({ draft, at, step, offers, locale, onChange }: OfStep) {
     onChange(reword(reword(asked, id, 'ask'), `${id}.after`, 'after'));
   };
   const choices = Array.isArray(step['choose']) && !step['choose'].some(isObject) ? step['choose'] : null;
+  const choicesInput = useListInput(choices?.join(', ') ?? '', (text) =>
+    onChange(withStep(draft, at, { ...step, choose: choicesIn(text) })),
+  );
   return (
     <>
       <label className={css.when}>
@@ -238,16 +242,7 @@ function StepQuestion({ draft, at, step, offers, locale, onChange }: OfStep) {
       {choices !== null && (
         <label className={css.when}>
           {t('maker.choices')}
-          <input
-            key={choices.join()}
-            {...LITERAL_INPUT}
-            defaultValue={choices.join(', ')}
-            onBlur={({ currentTarget }) => {
-              const typed = choicesIn(currentTarget.value);
-              currentTarget.value = typed.join(', ');
-              onChange(withStep(draft, at, { ...step, choose: typed }));
-            }}
-          />
+          <input {...LITERAL_INPUT} {...choicesInput} />
         </label>
       )}
       {choices !== null && now?.now !== undefined && !choices.map(String).includes(now.now) && (

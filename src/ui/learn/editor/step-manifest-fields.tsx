@@ -13,6 +13,7 @@ import {
   withManifestFile,
   withManifestPaths,
 } from './step-manifest.ts';
+import { useListInput } from './use-list-input.ts';
 
 interface Props {
   readonly step: DraftStep;
@@ -21,19 +22,13 @@ interface Props {
 
 function Paths({ step, list, onChange }: Props & { readonly list: PathList }) {
   const t = useText();
-  const written = manifestPathsOf(step, list).join(', ');
+  const input = useListInput(manifestPathsOf(step, list).join(', '), (text) =>
+    onChange(withManifestPaths(step, list, text)),
+  );
   return (
     <label className={css.lines}>
       <span>{t(`maker.manifest.${list}`)}</span>
-      <textarea
-        key={written}
-        rows={1}
-        {...LITERAL_INPUT}
-        defaultValue={written}
-        onBlur={({ currentTarget: { value } }) =>
-          value !== written && onChange(withManifestPaths(step, list, value))
-        }
-      />
+      <textarea rows={1} {...LITERAL_INPUT} {...input} />
     </label>
   );
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type LessonDraft, readDraft, writeDraft } from '../../../lessons/format/lesson-draft.ts';
 import { readLessonFile } from '../../../lessons/format/lesson-file.ts';
-import { withOptionalText, withStep } from './edit-draft.ts';
+import { withOptionalText, withStep, withStepText, withTexts } from './edit-draft.ts';
 import { otherSubjectsOf, withForm, withFormKey, withOption } from './step-form.ts';
 import { draftViewOf, withSubjects, withView } from './step-view.ts';
 
@@ -50,6 +50,24 @@ test('subjects and speaker notes are written to the lesson file, which keeps its
   expect(
     lessonOf(withOptionalText(noted, 'en', 'asked.notes', '')).texts.en.said['asked.notes'],
   ).toBeUndefined();
+});
+
+test('speaker notes keep their line breaks, in the lesson and in the reopened draft', () => {
+  const notes = 'Ask first:\n- who?\n\nkubectl run web \\\n--image=nginx\n\nThen go on.';
+  const noted = withOptionalText(draft, 'en', 'asked.notes', notes);
+  expect(lessonOf(noted).texts.en.said['asked.notes']?.what).toBe(notes);
+  expect(readDraft('a', writeDraft(noted)).draft).toEqual(noted);
+});
+
+test('a text with too many paragraphs is opened in full, so that it can be corrected', () => {
+  const content = writeDraft(draft).replace('## asked\n', '$&\nOne.\n\nTwo.\n');
+  expect(readDraft('a', content).draft?.texts.en?.said['asked']).toEqual({ what: 'One.', why: 'Two. Why?' });
+});
+
+test('a second language that is empty again does not block the lesson', () => {
+  const begun = withStepText(withTexts(draft, 'zh-CN', { title: '标' }), 'zh-CN', 'asked', { what: '问' });
+  const emptied = withStepText(withTexts(begun, 'zh-CN', { title: '' }), 'zh-CN', 'asked', { what: '' });
+  expect(emptied).toEqual(draft);
 });
 
 test('a form keeps its options for another key, and loses them to another form', () => {
