@@ -312,6 +312,7 @@ test('the clicker runs through a playlist and reveals an answer, and a reload ke
   await expectPlace(page, 'lesson');
   await page.keyboard.press('PageDown');
   await expect(page.locator('[data-lesson-card]')).toContainText('Answer:');
+  await expect(button(page, 'End lecture')).toHaveCount(0);
   await page.keyboard.press('PageDown');
   const insideEtcd = { canvas: { kind: 'inside', part: 'etcd-1', view: 'stores' } };
   await page.eventually(() => page.session.state).toMatchObject(insideEtcd);
@@ -321,6 +322,35 @@ test('the clicker runs through a playlist and reveals an answer, and a reload ke
   await expect(page.getByRole('timer')).toContainText(/Item 3 of 3 · \d+ of 7 min/);
   await page.eventually(() => page.session.state).toMatchObject(insideEtcd);
   expect(page.root.dataset['text']).toBe('large');
+
+  await expect(button(page, /^Next/)).toHaveCount(0);
+  await button(page, 'End lecture').click();
+  await expect(page.getByRole('timer')).toHaveCount(0);
+  expect(page.session.state.presenting).toBeNull();
+});
+
+test('a playlist that ends with a question offers Next until the answer is shown', async () => {
+  const page = await openPlaylist();
+  await button(page, /Inside etcd-1/).click();
+  await button(page, 'Remove item').click();
+  await button(page, 'Present from here').click();
+  await expect(runningLesson(page)).toHaveAttribute('data-step', 'who-chose-the-node');
+  await button(page, /^Next/).click();
+  await expect(page.locator('[data-lesson-card]')).toContainText('Answer:');
+  await expect(button(page, 'End lecture')).toBeVisible();
+});
+
+test('deletions can be undone after other deletions, edits of another playlist and Escape', async () => {
+  const page = await openPlaylist();
+  await button(page, 'Remove item').click();
+  await button(page, 'Delete playlist').click();
+  await field(page, 'Playlist title').fill('Another');
+  await page.keyboard.press('Escape');
+  await page.input(() => page.session.set({ overlay: 'playlists' }));
+  await button(page, 'Undo delete').click();
+  await button(page, 'Undo delete').click();
+  await expect(field(page, 'Speaker notes')).toHaveValue('Take a vote.');
+  await expect(button(page, 'Undo delete')).toHaveCount(0);
 });
 
 test('an edited playlist opens from its link after it was deleted', async () => {
@@ -332,6 +362,8 @@ test('an edited playlist opens from its link after it was deleted', async () => 
   await button(page, 'Delete playlist').click();
   await page.goto(link);
   await expect(field(page, 'Speaker notes')).toHaveValue('Ask who runs a cluster.');
+  // A reload must not import the link again over the edited copy.
+  expect(page.window.location.hash).not.toContain('playlist=');
 });
 
 test('the playlist editor and the lesson editor follow a second tab', async () => {

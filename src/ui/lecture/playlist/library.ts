@@ -28,6 +28,8 @@ interface Library {
   readonly problems: readonly OpenProblem[];
   /** The browser refused the last write. */
   readonly isUnsaved: boolean;
+  /** Entries as they were before each deletion. Editing a playlist ends the offer to undo its deletions. */
+  readonly undoable: readonly LibraryEntry[];
 }
 
 function savedFiles(): Readonly<Record<string, unknown>> {
@@ -54,14 +56,17 @@ function currentEntries(): readonly LibraryEntry[] {
 
 export const library = createStore<Library>(() => {
   const entries = currentEntries();
-  return { entries, selected: entries.at(-1)?.id ?? '', problems: [], isUnsaved: false };
+  return { entries, selected: entries.at(-1)?.id ?? '', problems: [], isUnsaved: false, undoable: [] };
 });
 
 // Otherwise an edit in this tab would save a stale copy over the other tab's edits.
 followStorage(KEY, () => {
   const entries = currentEntries();
-  library.setState(({ selected }) => ({
+  const fileIn = (list: readonly LibraryEntry[], wanted: string) =>
+    list.flatMap(({ id, playlist }) => (id === wanted ? [writePlaylist(playlist)] : [])).join();
+  library.setState(({ selected, undoable, entries: before }) => ({
     entries,
+    undoable: undoable.filter(({ id }) => fileIn(before, id) === fileIn(entries, id)),
     selected: entries.some(({ id }) => id === selected) ? selected : (entries.at(-1)?.id ?? ''),
   }));
 });
@@ -83,17 +88,39 @@ const newId = (): string => `own-${crypto.getRandomValues(new Uint32Array(2)).jo
 /** Saves and selects a playlist. Without an ID, or with that of a built-in playlist, it becomes a new entry. */
 export function savePlaylist(playlist: Playlist, wantedId?: string): void {
   const id = wantedId === undefined || BUILT_IN_FILES.has(wantedId) ? newId() : wantedId;
-  const { entries } = library.getState();
+  const { entries, undoable } = library.getState();
   const index = entries.findIndex((entry) => entry.id === id);
   library.setState({
     entries: index < 0 ? [...entries, { id, playlist }] : entries.with(index, { id, playlist }),
     selected: id,
     problems: [],
+    undoable: undoable.filter((entry) => entry.id !== id),
     isUnsaved: !persist(id, writePlaylist(playlist)),
   });
 }
 
-export function deletePlaylist(id: string): void {
-  const entries = library.getState().entries.filter((entry) => entry.id !== id);
-  library.setState({ entries, selected: entries.at(-1)?.id ?? '', isUnsaved: !persist(id, undefined) });
+export function deletePlaylist(deleted: LibraryEntry): void {
+  const { entries: before, undoable } = library.getState();
+  const entries = before.filter(({ id }) => id !== deleted.id);
+  library.setState({
+    entries,
+    selected: entries.at(-1)?.id ?? '',
+    undoable: [...undoable, deleted],
+    isUnsaved: !persist(deleted.id, undefined),
+  });
+}
+
+export function deleteItem({ id, playlist }: LibraryEntry, index: number): void {
+  const { undoable } = library.getState();
+  savePlaylist({ ...playlist, items: playlist.items.toSpliced(index, 1) }, id);
+  // A built-in playlist has just become a copy with another ID.
+  library.setState(({ selected }) => ({ undoable: [...undoable, { id: selected, playlist }] }));
+}
+
+export function undoDelete(): void {
+  const { undoable } = library.getState();
+  const last = undoable.at(-1);
+  if (last === undefined) return;
+  savePlaylist(last.playlist, last.id);
+  library.setState({ undoable: undoable.slice(0, -1) });
 }

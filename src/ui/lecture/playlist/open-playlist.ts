@@ -26,7 +26,8 @@ export async function importPlaylist(name: string, content: string): Promise<voi
       })),
     );
   const broken = (await findBrokenReferences(playlist)).flatMap((one, index) =>
-    one === null || usesCustomLesson(playlist.items[index])
+    // The editor can save steps in the wrong order, so its own file must open again.
+    one === null || one.text.code === 'playlist.bad.order' || usesCustomLesson(playlist.items[index])
       ? []
       : [{ place: `${name}:${lineOf(index, one.field)}`, text: one.text }],
   );

@@ -16,7 +16,7 @@ import { presentPlaylist } from './run.ts';
 interface Props {
   readonly playlist: Playlist;
   readonly onChange: (playlist: Playlist) => void;
-  readonly onItemDeleted: () => void;
+  readonly onDeleteItem: (index: number) => void;
   /** The actions on the whole playlist. */
   readonly children: ReactNode;
 }
@@ -33,7 +33,7 @@ function useItemNotices(playlist: Playlist): readonly (ItemNotice | null)[] {
   return notices;
 }
 
-export function PlaylistEditor({ playlist, onChange, onItemDeleted, children }: Props) {
+export function PlaylistEditor({ playlist, onChange, onDeleteItem, children }: Props) {
   const t = useText();
   const session = useSession();
   const { title, items } = playlist;
@@ -48,10 +48,6 @@ export function PlaylistEditor({ playlist, onChange, onItemDeleted, children }: 
     select(selected);
   };
   const move = (to: number) => item && setItems(items.toSpliced(index, 1).toSpliced(to, 0, item), to);
-  const remove = () => {
-    setItems(items.toSpliced(index, 1), index);
-    onItemDeleted();
-  };
   return (
     <>
       <TextAreaField
@@ -120,7 +116,7 @@ export function PlaylistEditor({ playlist, onChange, onItemDeleted, children }: 
                 disabled={index === items.length - 1}
                 onClick={() => move(index + 1)}
               />
-              <IconButton icon={Trash2} label={t('playlist.remove')} onClick={remove} />
+              <IconButton icon={Trash2} label={t('playlist.remove')} onClick={() => onDeleteItem(index)} />
             </div>
             {problem && (
               <div className={`${css.problem} ${css.row}`}>

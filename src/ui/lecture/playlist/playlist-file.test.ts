@@ -68,12 +68,6 @@ describe('a bad file is refused with its line and cause, and the library is unch
     ['an unknown language', withItem('slide: { de: Hallo }'), 13, '"de"'],
     ['an unknown lesson', FILE.replace('first-pod', 'last-pod'), 6, 'no lesson “last-pod”'],
     ['an unknown step', FILE.replace('runs', 'walks'), 7, 'no step “walks”'],
-    [
-      'steps in the wrong order',
-      withItem('{ lesson: first-pod, from: runs, to: asked }'),
-      13,
-      '(2) comes before the first step (8)',
-    ],
     ['an unknown cluster', withItem('{ component: etcd-1, world: gke }'), 13, '“gke” is not a preset'],
     ['an unknown view', withItem('{ component: etcd-1, view: loop }'), 13, 'no view “loop”'],
   ])('%s', async (_name, content, line, cause) => {
@@ -84,6 +78,14 @@ describe('a bad file is refused with its line and cause, and the library is unch
     expect(problem && translatorFor('en').say(problem.text)).toContain(cause);
     expect(library.getState().entries).toBe(entries);
   });
+});
+
+test('steps in the wrong order, which the editor can save, are opened and flagged', async () => {
+  await importPlaylist('a', `${FILE}  - { lesson: first-pod, from: runs, to: asked }\n`);
+  const { entries, problems } = library.getState();
+  expect(problems).toEqual([]);
+  const notice = (await findItemNotices(entries.at(-1)?.playlist ?? { title: '', items: [] })).at(-1);
+  expect(notice && translatorFor('en').say(notice.text)).toContain('(2) comes before the first step (8)');
 });
 
 test('opening a playlist twice adds it once, and editing the built-in one makes a copy', async () => {

@@ -10,13 +10,21 @@ import { Sheet } from '../../kit/sheet.tsx';
 import { useSession } from '../../session/hooks.ts';
 import { StorageNote } from '../../widgets/storage-notice/storage-note.tsx';
 import { itemTitle } from './item-title.ts';
-import { BUILT_IN_FILES, deletePlaylist, library, type LibraryEntry, savePlaylist } from './library.ts';
+import {
+  BUILT_IN_FILES,
+  deleteItem,
+  deletePlaylist,
+  library,
+  type LibraryEntry,
+  savePlaylist,
+  undoDelete,
+} from './library.ts';
 import { openPlaylistFile } from './open-playlist.ts';
 import { PlaylistEditor } from './playlist-editor.tsx';
 import { writePlaylist } from './playlist-file.ts';
 import { PlaylistLinkField } from './playlist-link-field.tsx';
 import css from './playlist-sheet.module.css';
-import { type Playlist, plannedMinutes, textIn } from './playlist.ts';
+import { plannedMinutes, textIn } from './playlist.ts';
 import { endPlaylist, presentPlaylist, useRun } from './run.ts';
 import { Slides } from './slides.tsx';
 import './texts.ts';
@@ -26,17 +34,11 @@ const PROBLEMS_MAX = 8;
 export function PlaylistSheet() {
   const t = useText();
   const session = useSession();
-  const { entries, selected, problems, isUnsaved } = useStore(library);
+  const { entries, selected, problems, isUnsaved, undoable } = useStore(library);
   const entry = entries.find(({ id }) => id === selected);
   const [isPrinting, setPrinting] = useState(false);
-  /** The entry as it was before something was deleted from it. Any later edit ends the offer to undo. */
-  const [beforeDelete, setBeforeDelete] = useState<LibraryEntry | null>(null);
   if (isPrinting && entry !== undefined)
     return <Slides playlist={entry.playlist} onClose={() => setPrinting(false)} />;
-  const change = (playlist: Playlist, id: string | undefined) => {
-    savePlaylist(playlist, id);
-    setBeforeDelete(null);
-  };
   const close = () => {
     library.setState({ problems: [] });
     session.set({ overlay: null });
@@ -49,7 +51,7 @@ export function PlaylistSheet() {
           <Button
             look="quiet"
             icon={Plus}
-            onClick={() => change({ title: t('playlist.untitled'), items: [] }, undefined)}
+            onClick={() => savePlaylist({ title: t('playlist.untitled'), items: [] })}
           >
             {t('playlist.new')}
           </Button>
@@ -58,8 +60,8 @@ export function PlaylistSheet() {
             accept=".yaml,.yml"
             onFile={(file) => void openPlaylistFile(session, file)}
           />
-          {beforeDelete !== null && (
-            <Button icon={Undo2} onClick={() => change(beforeDelete.playlist, beforeDelete.id)}>
+          {undoable.length > 0 && (
+            <Button icon={Undo2} onClick={undoDelete}>
               {t('playlist.undo')}
             </Button>
           )}
@@ -84,14 +86,10 @@ export function PlaylistSheet() {
           {entry !== undefined && (
             <PlaylistEditor
               playlist={entry.playlist}
-              onChange={(playlist) => change(playlist, entry.id)}
-              onItemDeleted={() => setBeforeDelete({ ...entry, id: library.getState().selected })}
+              onChange={(playlist) => savePlaylist(playlist, entry.id)}
+              onDeleteItem={(index) => deleteItem(entry, index)}
             >
-              <Actions
-                entry={entry}
-                onPrint={() => setPrinting(true)}
-                onDeleted={() => setBeforeDelete(entry)}
-              />
+              <Actions entry={entry} onPrint={() => setPrinting(true)} />
               {!isUnsaved && !BUILT_IN_FILES.has(entry.id) && <StorageNote />}
             </PlaylistEditor>
           )}
@@ -148,19 +146,14 @@ function PausedRun() {
 interface ActionsProps {
   readonly entry: LibraryEntry;
   readonly onPrint: () => void;
-  readonly onDeleted: () => void;
 }
 
-function Actions({ entry: { id, playlist }, onPrint, onDeleted }: ActionsProps) {
+function Actions({ entry: { id, playlist }, onPrint }: ActionsProps) {
   const t = useText();
   const session = useSession();
   const [hasLink, setHasLink] = useState(false);
   const isEmpty = playlist.items.length === 0;
   const name = fileNameOf(textIn(playlist.title, t.locale), 'playlist.yaml');
-  const remove = () => {
-    deletePlaylist(id);
-    onDeleted();
-  };
   return (
     <>
       <div className={css.row}>
@@ -184,7 +177,7 @@ function Actions({ entry: { id, playlist }, onPrint, onDeleted }: ActionsProps) 
         {BUILT_IN_FILES.has(id) ? (
           <span className={css.hint}>{t('playlist.builtIn.hint')}</span>
         ) : (
-          <Button look="quiet" icon={Trash2} onClick={remove}>
+          <Button look="quiet" icon={Trash2} onClick={() => deletePlaylist({ id, playlist })}>
             {t('playlist.delete')}
           </Button>
         )}

@@ -2,11 +2,14 @@
 import { Ellipsis, Play, Split } from 'lucide-react';
 import { useArchitectureCaption } from '../../architecture/caption.ts';
 import { useText } from '../../kit/i18n.ts';
+import { useCurrentLesson } from '../../lesson-state/current-lesson.ts';
 import { startDetour } from '../../lesson-state/detour.ts';
+import { useSavedProgress } from '../../lesson-state/progress.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
 import { isArchitectureAlone } from '../../session/canvas.ts';
 import { useFaults, useSessionState, useStoryStep } from '../../session/hooks.ts';
 import { lessonOf } from '../../session/place.ts';
+import { togglePresenting } from '../../session/presenting.ts';
 import { buttonAfter, isOver } from '../../panels/player/lesson-end.ts';
 import { Player } from '../../panels/player/player.tsx';
 import { PlayerIconButton, StepButtons } from '../../panels/player/step-buttons.tsx';
@@ -15,11 +18,13 @@ import { type CaptionText, useCaptionText } from '../../widgets/caption/use-capt
 import { itemTitle } from '../playlist/item-title.ts';
 import { PlaylistStage } from '../playlist/playlist-stage.tsx';
 import { textIn } from '../playlist/playlist.ts';
-import { isCovered, type PlaylistRun, useActiveRun } from '../playlist/run.ts';
+import { endPlaylist, isCovered, type PlaylistRun, useActiveRun } from '../playlist/run.ts';
+import { hasStep } from '../playlist/show-item.ts';
 import { type PresenterController, usePresenterState } from './presenter-controller.ts';
 import { presenterCommands, presenterTools } from './presenter-commands.ts';
 import { useKeyLabel } from './presenter-keys.ts';
 import css from './presenter.module.css';
+import { hasOpenQuestion } from './reveal.ts';
 import { PresenterSteps } from './steps.tsx';
 import { Transport } from '../../panels/transport/transport.tsx';
 
@@ -92,6 +97,25 @@ function useLessonEnd({ session }: PresenterController) {
     : undefined;
 }
 
+/** After the last step of a playlist's last item, Next has nowhere to go. */
+function useLectureEnd({ session }: PresenterController) {
+  const t = useText();
+  const run = useActiveRun();
+  const lesson = useCurrentLesson();
+  const isStory = useSessionState(({ replay, player }) => replay !== null || player.status === 'scene');
+  // Revealing an answer changes only the progress.
+  useSavedProgress();
+  if (run === null || !run.isShown || isStory || run.index < run.playlist.items.length - 1) return undefined;
+  const hasMore =
+    hasStep(session, run.item, lesson, 1) || (lesson !== null && hasOpenQuestion(session, lesson));
+  if (hasMore && !isCovered(run)) return undefined;
+  const end = () => {
+    endPlaylist();
+    togglePresenting(session);
+  };
+  return { onClick: end, children: t('playlist.end') };
+}
+
 function Buttons({ controller }: { readonly controller: PresenterController }) {
   const t = useText();
   const run = useActiveRun();
@@ -107,7 +131,8 @@ function Buttons({ controller }: { readonly controller: PresenterController }) {
   const hasOwnSteps = useSessionState(
     (state) => state.isLive && (run !== null || isArchitectureAlone(state)),
   );
-  const atEnd = useLessonEnd(controller);
+  const lessonEnd = useLessonEnd(controller);
+  const lectureEnd = useLectureEnd(controller);
   const onStep = (direction: 1 | -1) => presenterCommands[direction === 1 ? 'next' : 'back'].run(controller);
   const first = { icon: Play, onClick: () => onStep(1), children: t('shell.runPod') };
   return (
@@ -129,7 +154,7 @@ function Buttons({ controller }: { readonly controller: PresenterController }) {
         onStep={onStep}
         isPlain={hasOwnSteps}
         isAlone={isFirst}
-        instead={isFirst ? first : atEnd}
+        instead={isFirst ? first : (lessonEnd ?? lectureEnd)}
       />
     </>
   );

@@ -34,6 +34,13 @@ export function revealAnswer(session: Session, lesson: Lesson): boolean {
   return shownAnswer() !== null;
 }
 
+/** Whether the step's question is still open, so that Next has an answer to reveal. */
+export function hasOpenQuestion(session: Session, lesson: Lesson): boolean {
+  const { moment } = positionIn(session, lesson);
+  if (moment === undefined) return false;
+  return moment.step.ask !== null && savedProgressOf(lesson.id).said[moment.step.text] === undefined;
+}
+
 /** Handles a press of Back: hides the answer to the current step's question. Returns whether it was shown. */
 export function hideAnswer(session: Session, lesson: Lesson): boolean {
   const { moment, shownAnswer } = positionIn(session, lesson);
