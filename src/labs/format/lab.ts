@@ -48,7 +48,7 @@ export interface LabCard {
   readonly summary: Localized<string>;
 }
 
-/** Backticks mark code in a paragraph or list item. Nothing else is markup. */
+/** In a paragraph or list item, backticks mark code and `**` bold text. Nothing else is markup. */
 export type TextBlock =
   | { readonly kind: 'paragraph' | 'code'; readonly text: string }
   | { readonly kind: 'list'; readonly items: readonly string[] };
@@ -101,4 +101,6 @@ export interface Lab extends LabCard {
   readonly problems: readonly LabProblem[];
   /** How many faults the lab can plant. Consecutive seeds go through all of them. */
   readonly faultCount: number;
+  /** Whether it has variables, or several faults to choose from. */
+  readonly hasVariants: boolean;
 }

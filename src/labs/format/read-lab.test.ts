@@ -32,6 +32,15 @@ describe('variants', () => {
     expect(planted.filter((ids) => ids.includes('a') && ids.includes('b'))).toEqual([]);
   });
 
+  test.each([
+    ['', false],
+    ['faults: { a: {} }', false],
+    ['faults: { a: {}, b: {} }', true],
+    ['vars: { app: [web, shop] }', true],
+  ])('a lab with "%s" has variants: %s', (plan, hasVariants) => {
+    expect(labOf(`${plan}\n${CHECK}`).hasVariants).toBe(hasVariants);
+  });
+
   test('a lab without variables keeps text that looks like one', () => {
     expect(JSON.stringify(labOf(`setup: ["echo '<<x>>'"]\n${CHECK}`).setup)).toContain('<<x>>');
   });

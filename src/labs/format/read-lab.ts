@@ -10,7 +10,7 @@ import { type GradedCheck, type Lab, type LabProblem, type LabSource, PLAN_FILE 
 import { conditionsWithFiles, type Files, stepWithFiles } from './named-files.ts';
 import { scheduleSetup } from './schedule-setup.ts';
 import { attemptsSchema } from './step-schema.ts';
-import { chooseVariant, hasVariables, substitute } from './variant.ts';
+import { chooseVariant, hasVariables, substitute, type Variant } from './variant.ts';
 
 export type ReadLab =
   | { readonly lab: Lab; readonly problems: readonly [] }
@@ -102,7 +102,7 @@ function simulatedTimeInUs({ startUs, checks }: Lab): number {
   return waits.reduce((sum, us) => sum + us, startUs);
 }
 
-function readVariant(id: string, seed: number, planted: readonly string[], reader: Reader): Lab {
+function readVariant(id: string, seed: number, variant: Variant, reader: Reader): Lab {
   const { file, plan, files, texts } = reader;
   const { kind, level, topic, minutes, competencies } = plan;
   const checks = [...plan.checks].map(([name, check]) => checkOf(name, check, reader));
@@ -113,7 +113,7 @@ function readVariant(id: string, seed: number, planted: readonly string[], reade
     fault,
     problem: problemOf(name, fault, reader, checks),
   }));
-  const active = faults.filter(({ problem }) => planted.includes(problem.id));
+  const active = faults.filter(({ problem }) => variant.faults.includes(problem.id));
   const steps = [...plan.setup, ...active.flatMap(({ fault }) => fault.setup)];
   const { journal, mayFail, endUs } = scheduleSetup(steps, files, BOOTED_US);
   const lab: Lab = {
@@ -135,6 +135,7 @@ function readVariant(id: string, seed: number, planted: readonly string[], reade
     problems:
       faults.length > 0 ? active.map(({ problem }) => problem) : [problemOf('', TASK, reader, checks)],
     faultCount: faults.length,
+    hasVariants: faults.length > 1 || variant.variables.size > 0,
   };
   if (simulatedTimeInUs(lab) > SIMULATED_TIME_MAX_IN_US)
     file.report('the setup and the experiments wait for more than 3 hours in total');
@@ -166,7 +167,7 @@ function readFiles({ id, files: given }: LabSource, seed: number, problems: File
   if (file === undefined || plan === undefined) return undefined;
   const reserved = [PLAN_FILE, ...Object.values(TEXT_FILES)];
   const files = Object.fromEntries(Object.entries(all).filter(([name]) => !reserved.includes(name)));
-  return readVariant(id, seed, variant.faults, { file, plan, files, texts: new LabTexts(all, problems) });
+  return readVariant(id, seed, variant, { file, plan, files, texts: new LabTexts(all, problems) });
 }
 
 /** `seed` is a whole number from 0 up. */

@@ -159,9 +159,11 @@ function EndedActions({ task, run }: FooterProps) {
         <Button icon={RotateCcw} onClick={restartTask}>
           {t('lab.restart')}
         </Button>
-        <Button icon={Shuffle} onClick={() => startNextVariant(session, task, run)}>
-          {t('lab.variant')}
-        </Button>
+        {task.lab.hasVariants && (
+          <Button icon={Shuffle} onClick={() => startNextVariant(session, task, run)}>
+            {t('lab.variant')}
+          </Button>
+        )}
         <Button look="primary" onClick={() => openLabsPage(session)}>
           {t('lab.all')}
         </Button>

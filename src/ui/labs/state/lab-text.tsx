@@ -19,6 +19,22 @@ export function LabLine({ text }: { readonly text: string }) {
   );
 }
 
+/** Code is matched too, so that asterisks in it stay as they are. */
+const CODE_OR_BOLD = /(`[^`]+`|\*\*(?![\s*])(?:`[^`]+`|[^`*])+\*\*)/;
+
+/** A line of an author's prose, which can also have bold text. */
+function ProseLine({ text }: { readonly text: string }) {
+  return text.split(CODE_OR_BOLD).map((piece, i) =>
+    i % 2 === 1 && piece.startsWith('**') ? (
+      <strong key={i}>
+        <LabLine text={piece.slice(2, -2)} />
+      </strong>
+    ) : (
+      <LabLine key={i} text={piece} />
+    ),
+  );
+}
+
 /** Paragraphs, lists and code blocks in the page's language. */
 export function LabText({ text }: { readonly text: Blocks }) {
   const { locale } = useText();
@@ -37,7 +53,7 @@ function Block({ block }: { readonly block: TextBlock }) {
       <ul>
         {block.items.map((item, i) => (
           <li key={i}>
-            <LabLine text={item} />
+            <ProseLine text={item} />
           </li>
         ))}
       </ul>
@@ -45,7 +61,7 @@ function Block({ block }: { readonly block: TextBlock }) {
   if (block.kind === 'code') return <pre>{block.text}</pre>;
   return (
     <p>
-      <LabLine text={block.text} />
+      <ProseLine text={block.text} />
     </p>
   );
 }
