@@ -69,6 +69,16 @@ test('a teacher creates an assignment, a student hands it in, and the teacher gr
   expect(await download(page, 'Export CSV')).toMatch(
     /^\ufeff"Name".*\r\n"'=1\+1",50,50,.*\r\n"张三",100,100,/s,
   );
+
+  const asksBeforeLeaving = () =>
+    !page.window.dispatchEvent(new page.window.Event('beforeunload', { cancelable: true }));
+  await button(page, 'Create an assignment').click();
+  expect(asksBeforeLeaving()).toBe(true);
+  await button(page, 'Grade hand-ins').click();
+  await button(page, 'Clear all').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Clear all' }).click();
+  await expect(page.getByText('Drop hand-ins here')).toBeVisible();
+  expect(asksBeforeLeaving()).toBe(false);
 });
 
 test('a teacher assigns a mock exam and collects it, and the student learns why a check failed', async () => {
@@ -76,6 +86,9 @@ test('a teacher assigns a mock exam and collects it, and the student learns why 
   await page.getByRole('radio', { name: 'CKA mock exam' }).click();
   await expect(field(page, 'Exam number')).toHaveValue(/^1\d{9}$/);
   await field(page, 'Exam number').fill('36393');
+  for (const name of ['CKAD mock exam', 'Selected labs', 'CKA mock exam'])
+    await page.getByRole('radio', { name }).click();
+  await expect(field(page, 'Exam number')).toHaveValue('36393');
   await field(page, 'Title').fill('Rehearsal');
   await expect(page.getByText('Allow traffic from one namespace')).toBeVisible();
 
@@ -115,7 +128,7 @@ test('a teacher makes a lab in the Playground, and it is solved with kubectl edi
   page.session.set({ overlay: 'lab-maker' });
   await expect(page.getByRole('checkbox', { name: 'Deployment `web` is ready' })).toBeChecked();
   await field(page, 'Title').fill('No <b>Pods</b>');
-  await field(page, /^Task/).fill('Make `web` ready.');
+  await field(page, /^Task/).fill('Make **`web` ready**, `a**b**`.');
   await button(page, 'Test lab').click();
   await expect(page.getByText('The lab works')).toBeVisible();
   expect(untranslatedCodes(page)).toEqual([]);
@@ -125,12 +138,15 @@ test('a teacher makes a lab in the Playground, and it is solved with kubectl edi
   await button(page, 'Try as a student').click();
   await waitForLab(page);
   await expect(page.getByRole('heading', { name: 'No <b>Pods</b>' })).toBeVisible();
+  await expect(page.locator('p strong').filter({ hasText: /^web ready$/ })).toBeVisible();
+  await expect(page.getByText('Make web ready, a**b**.')).toBeVisible();
   await typeLine(page, 'kubectl edit deployment web');
   await expect(field(page, /^Editor: .*kubectl-edit/)).toBeFocused();
   await page.keyboard.type(':%s/lates/1.27/\n:wq\n');
   await expect(terminalOf(page)).toContainText('deployment.apps/web edited');
   await button(page, 'Submit task').click();
   await expect(page.locator('[data-verdict]')).toContainText('Passed');
+  await expect(button(page, 'New variant')).toHaveCount(0);
 
   await button(page, 'Back to editing').click();
   await expect(field(page, 'Title')).toHaveValue('No <b>Pods</b>');
@@ -191,11 +207,48 @@ test('Make a lab suggests no check of a timestamp, and can remove a command chec
   await expect(page.getByRole('checkbox', { name: /timeAdded/ })).toHaveCount(0);
 
   await field(page, 'Command that must succeed').fill('kubectl get service typo');
+  await page.keyboard.press('Escape');
+  await page.input(() => page.session.set({ overlay: 'lab-maker' }));
+  await expect(field(page, 'Command that must succeed')).toHaveValue('kubectl get service typo');
   await button(page, 'Add check').click();
   await expect(page.getByText('Still fails after the repair')).toBeVisible();
   await button(page, 'Remove check').click();
   await expect(page.getByRole('checkbox', { name: /spec\.unschedulable/ })).toBeVisible();
   await expect(page.getByText('Still fails after the repair')).toHaveCount(0);
+
+  // The removed check is back in the form. A second check of the same command does not replace it.
+  await button(page, 'Add check').click();
+  await field(page, 'Command that must succeed').fill('kubectl get service typo');
+  await field(page, 'Text in its output').fill('ClusterIP');
+  await button(page, 'Add check').click();
+  await expect(button(page, 'Remove check')).toHaveCount(2);
+});
+
+test('a second lab takes over the text of the first only if the teacher says so', async () => {
+  const page = await openPage('/?mode=playground');
+  const makeLabOf = async (line: string) => {
+    await page.input(() => page.session.set({ overlay: null }));
+    await page.input(() => void page.session.reset());
+    await runInTerminal(page, line);
+    await page.input(() => page.session.set({ overlay: 'lab-maker' }));
+  };
+  await makeLabOf('kubectl create configmap one');
+  await field(page, 'Title').fill('First');
+  await makeLabOf('kubectl create configmap two');
+  await expect(page.getByRole('alert')).toContainText('“First”');
+  await button(page, 'Keep the text').click();
+  await expect(field(page, 'Title')).toHaveValue('First');
+
+  await button(page, 'New lab').click();
+  await button(page, 'Discard the text').click();
+  await expect(field(page, 'Title')).toHaveValue('');
+});
+
+test('Make a lab leads from another place to the Playground', async () => {
+  const page = await openPage('/?mode=labs');
+  await page.input(() => page.session.set({ overlay: 'lab-maker' }));
+  await button(page, 'Go to the Playground').click();
+  await page.eventually(() => page.session.state.place.kind).toBe('playground');
 });
 
 test("Make a lab waits for the user's cluster", async () => {

@@ -19,12 +19,16 @@ const CONTENTS = ['labs', ...EXAMS] as const;
 const defaultMinutesOf = (content: Draft['content']): string =>
   content === 'labs' ? '' : String(EXAM_MINUTES);
 
-/** Draws a new exam, and keeps a time limit that the teacher has typed. */
+const drawNumber = (exam: Exam): string => String(latestExam(exam, randomSeed()).seed);
+
+/** Keeps the exam numbers, and a time limit that the teacher has typed. */
 function choose(content: Draft['content']): void {
   const draft = savedDraft.get();
+  const earlierNumbers = { ...draft.earlierNumbers, [draft.content]: draft.examNumber };
   changeDraft({
     content,
-    examNumber: content === 'labs' ? '' : String(latestExam(content, randomSeed()).seed),
+    earlierNumbers,
+    examNumber: content === 'labs' ? '' : earlierNumbers[content] || drawNumber(content),
     minutes: draft.minutes === defaultMinutesOf(draft.content) ? defaultMinutesOf(content) : draft.minutes,
   });
 }
@@ -67,7 +71,7 @@ function ExamPicker({ exam }: { readonly exam: Exam }) {
             onChange={(event) => changeDraft({ examNumber: event.target.value.normalize('NFKC').trim() })}
           />
         </label>
-        <Button icon={Shuffle} onClick={() => choose(exam)}>
+        <Button icon={Shuffle} onClick={() => changeDraft({ examNumber: drawNumber(exam) })}>
           {t('labs.exam.draw')}
         </Button>
       </div>

@@ -21,6 +21,8 @@ export interface Draft {
   /** A mock exam takes the place of `labs` and `mode`. */
   readonly content: 'labs' | Exam;
   readonly examNumber: string;
+  /** The number that each exam had when the teacher chose other content. */
+  readonly earlierNumbers?: Readonly<Partial<Record<Draft['content'], string>>>;
 }
 
 /** Undefined for labs, and while the number is not valid. */

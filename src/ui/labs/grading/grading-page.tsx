@@ -1,8 +1,9 @@
 /** The teacher's page for grading. Its state outlives it, so that a student's run can be opened meanwhile. */
-import { useEffect, useMemo } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { RELEASE } from '../../../protocol/release.ts';
 import { Button } from '../../kit/button.tsx';
+import { ConfirmDialog } from '../../kit/confirm-dialog.tsx';
 import { useText } from '../../kit/i18n.ts';
 import shared from '../assignments/assignments.module.css';
 import { useInbox } from '../assignments/store.ts';
@@ -22,9 +23,15 @@ const WORKERS_MAX = 6;
 let gradebook: Gradebook | undefined;
 
 function gradebookOf(connect: ConnectEngine): Gradebook {
+  if (gradebook !== undefined) return gradebook;
   const workerCount = Math.min(WORKERS_MAX, Math.max(2, navigator.hardwareConcurrency - 1));
-  gradebook ??= new Gradebook(connect, workerCount);
-  return gradebook;
+  const book = new Gradebook(connect, workerCount);
+  // The table is not saved, and it outlives this page's components.
+  window.addEventListener('beforeunload', (event) => {
+    if (book.store.getState().entries.length > 0) event.preventDefault();
+  });
+  gradebook = book;
+  return book;
 }
 
 function useGradebook(): Gradebook {
@@ -44,6 +51,8 @@ interface BookProps {
 }
 
 export function GradingPage() {
+  const t = useText();
+  const [isClearing, setClearing] = useState(false);
   const book = useGradebook();
   const state = useStore(book.store);
   const tables = useMemo(() => resultTables(state, RELEASE), [state]);
@@ -51,9 +60,17 @@ export function GradingPage() {
   return (
     <div className={shared.page}>
       <TeacherHeader page="grading" />
-      <Intake isLarge={isEmpty} onClear={isEmpty ? undefined : () => book.clear()}>
+      <Intake isLarge={isEmpty} onClear={isEmpty ? undefined : () => setClearing(true)}>
         <AssignmentNotice book={book} tables={tables} />
       </Intake>
+      {isClearing && (
+        <ConfirmDialog
+          title={t('grading.clear')}
+          text={t('grading.clear.confirm')}
+          run={() => book.clear()}
+          onClose={() => setClearing(false)}
+        />
+      )}
       <Progress book={book} />
       <NotGraded book={book} />
       {tables.map((table) => (

@@ -1,9 +1,8 @@
 import { X } from 'lucide-react';
-import { useState } from 'react';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { LITERAL_INPUT } from '../../kit/literal-input.ts';
-import { changeDraft, include } from './draft-store.ts';
+import { changeDraft, type CommandCheck, include, NO_COMMAND, useDraft } from './draft-store.ts';
 import css from './lab-maker.module.css';
 import type { CheckRole } from './recording.ts';
 import type { SuggestedCheck } from './suggest-checks.ts';
@@ -12,20 +11,24 @@ export interface OfferedCheck extends SuggestedCheck {
   readonly role: CheckRole;
   readonly isChosen: boolean;
   /** The command, if the teacher added this check. */
-  readonly ownLine?: string;
+  readonly own?: CommandCheck;
 }
 
 const ROLES = ['goal', 'guard', 'fails'] as const;
 
-function CheckRow({
-  check: { key, label, role, isChosen, plan, ownLine },
-}: {
-  readonly check: OfferedCheck;
-}) {
+const without = (commands: readonly CommandCheck[], { line, prints }: CommandCheck) =>
+  commands.filter((other) => other.line !== line || other.prints !== prints);
+
+/** Returns the check to an empty form, where it can be corrected or added again. */
+const remove = (command: CommandCheck): void =>
+  changeDraft(({ commands, typed }) => ({
+    commands: without(commands, command),
+    typed: typed?.line || typed?.prints ? typed : command,
+  }));
+
+function CheckRow({ check: { key, label, role, isChosen, plan, own } }: { readonly check: OfferedCheck }) {
   const t = useText();
   const rename = (text: string) => changeDraft(({ labels }) => ({ labels: { ...labels, [key]: text } }));
-  const remove = () =>
-    changeDraft(({ commands }) => ({ commands: commands.filter(({ line }) => line !== ownLine) }));
   return (
     <li className={css.check}>
       <input
@@ -41,8 +44,8 @@ function CheckRow({
         value={label}
         onChange={({ currentTarget }) => rename(currentTarget.value)}
       />
-      {ownLine !== undefined && (
-        <IconButton size="small" icon={X} label={t('lab-maker.command.remove')} onClick={remove} />
+      {own !== undefined && (
+        <IconButton size="small" icon={X} label={t('lab-maker.command.remove')} onClick={() => remove(own)} />
       )}
       {'experiment' in plan && <small>{t('lab-maker.on-submit')}</small>}
     </li>
@@ -51,13 +54,11 @@ function CheckRow({
 
 function CommandForm() {
   const t = useText();
-  const [command, setCommand] = useState({ line: '', prints: '' });
+  const { typed: command = NO_COMMAND } = useDraft();
+  const setCommand = (typed: CommandCheck) => changeDraft(() => ({ typed }));
   const add = () => {
     const added = { line: command.line.trim(), prints: command.prints.trim() };
-    changeDraft(({ commands }) => ({
-      commands: [...commands.filter(({ line }) => line !== added.line), added],
-    }));
-    setCommand({ line: '', prints: '' });
+    changeDraft(({ commands }) => ({ commands: [...without(commands, added), added], typed: NO_COMMAND }));
   };
   return (
     <form

@@ -2,14 +2,25 @@
 import { savedValue } from '../state/saved-value.ts';
 import type { DraftTexts } from './write-lab.ts';
 
+export interface CommandCheck {
+  readonly line: string;
+  readonly prints: string;
+}
+
+export const NO_COMMAND: CommandCheck = { line: '', prints: '' };
+
 export interface DraftChoices {
+  /** Identifies the session that the draft was written for. Earlier releases did not store it. */
+  readonly origin?: string;
   readonly texts: DraftTexts;
   /** The instant of the first action of the repair. */
   readonly repairUs: number | null;
   /** Deviations from the defaults: actions by their instant, and checks by their key. */
   readonly included: Readonly<Record<string, boolean>>;
   readonly labels: Readonly<Record<string, string>>;
-  readonly commands: readonly { readonly line: string; readonly prints: string }[];
+  readonly commands: readonly CommandCheck[];
+  /** The check that is being typed. */
+  readonly typed?: CommandCheck;
 }
 
 export const EMPTY_DRAFT: DraftChoices = {
@@ -35,6 +46,12 @@ export const useDraft = savedDraft.use;
 
 export const changeDraft = (change: (draft: DraftChoices) => Partial<DraftChoices>): void =>
   savedDraft.change((draft) => ({ ...draft, ...change(draft) }));
+
+export const hasOwnText = ({ texts, labels, commands }: DraftChoices): boolean =>
+  [...Object.values(texts), ...Object.values(labels)].some((text) => text.trim() !== '') ||
+  commands.length > 0;
+
+export const startNewDraft = (origin: string): void => savedDraft.change(() => ({ ...EMPTY_DRAFT, origin }));
 
 export const include = (key: string | number, isIncluded: boolean): void =>
   changeDraft(({ included }) => ({ included: { ...included, [key]: isIncluded } }));

@@ -75,7 +75,7 @@ test('a Playground session becomes a lab that fails at the start and passes afte
     'goal: `spec.selector.app` of `web` is `web`',
   ]);
 
-  const task = '## Fix <<it>>\n--- zh-CN';
+  const [task, code] = ['## Fix <<it>>\n--- zh-CN', '# a comment\n---\n## b'];
   const draft: LabDraft = {
     world,
     setup: changes.slice(0, -1),
@@ -84,23 +84,38 @@ test('a Playground session becomes a lab that fails at the start and passes afte
     endUs,
     checks: suggested.map((check, i) => ({ ...check, isGuard: roles[i] === 'guard' })),
     locale: 'en',
-    texts: { title: 'No endpoints', task, 'hint-1': '', 'hint-2': '', explanation: '' },
+    texts: {
+      title: 'No endpoints',
+      task,
+      'hint-1': `\`\`\`\n${code}\n--- en\n\`\`\``,
+      'hint-2': '',
+      explanation: '',
+    },
   };
   const labOf = (change: Partial<LabDraft>) =>
     readLabText('my.lab', writeLab({ ...draft, ...change })).lab as Lab;
   const lab = labOf({});
   expect(lab.task.en).toEqual([{ kind: 'paragraph', text: task.replace('\n', ' ') }]);
+  expect(lab.problems[0]?.hints[0].en).toEqual([{ kind: 'code', text: `${code}\n --- en` }]);
   expect(verifyLab(lab)).toEqual([]);
   expect(await testLab(session, lab, draft.solution)).toEqual({ passesUntouched: false, failures: [] });
   const unbroken = labOf({ setup: changes.slice(0, -2) });
   expect(await testLab(session, unbroken, draft.solution)).toMatchObject({ passesUntouched: true });
 });
 
-test('a request from a temporary Pod is a connectivity test, not a repair', async () => {
+test('a command is a change unless each of its programs only reads', async () => {
   const session = await openSession();
   const request = 'kubectl run t --image=busybox --restart=Never --rm -it -- wget -qO- -T 2 web';
-  await type(session, request);
-  await type(session, request.replace(' --rm -it', ''));
+  const expected = {
+    [request]: false,
+    [request.replace(' --rm -it', '')]: true,
+    'kubectl --context=x get pods; kubectl version 2>/dev/null': false,
+    'kubectl get pods -o name | xargs kubectl delete --wait=false': true,
+    'kubectl get pods > pods.txt': true,
+    'kubectl exec t -- cat /etc/hosts': false,
+    'kubectl exec t -- rm cat': true,
+  };
+  for (const line of Object.keys(expected)) await type(session, line);
   const { steps } = await recordingOf(session);
-  expect(steps.map(({ isChange }) => isChange)).toEqual([false, true]);
+  expect(Object.fromEntries(steps.map(({ label, isChange }) => [label, isChange]))).toEqual(expected);
 });

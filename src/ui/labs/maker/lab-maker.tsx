@@ -4,6 +4,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
+import { goTo } from '../../session/places/navigator.ts';
 import { isClusterPending } from '../../session/state.ts';
 import { openLabFile } from '../player/open-lab-file.ts';
 import { runKeyOf } from '../state/run.ts';
@@ -12,7 +13,7 @@ import { labsStore } from '../state/store.ts';
 import { triedRunKey } from '../state/tried-run.ts';
 import { StorageNote } from '../../widgets/storage-notice/storage-note.tsx';
 import { CheckList, type OfferedCheck } from './check-list.tsx';
-import { changeDraft, DRAFT_KEY, savedDraft, useDraft } from './draft-store.ts';
+import { changeDraft, DRAFT_KEY, hasOwnText, savedDraft, startNewDraft, useDraft } from './draft-store.ts';
 import css from './lab-maker.module.css';
 import { MakerFooter } from './maker-footer.tsx';
 import { loginBefore } from './recorded-steps.ts';
@@ -36,6 +37,10 @@ export function LabMaker() {
     void recordingOf(session).then(setRecording);
   }, [session, isPending]);
   const close = () => session.set({ overlay: null });
+  const goToPlayground = () => {
+    close();
+    if (session.state.place.kind !== 'playground') void goTo(session, { kind: 'playground' });
+  };
   const isUsable = !isFederation && recording?.steps.some(({ isChange }) => isChange) !== false;
   return (
     <Sheet
@@ -52,14 +57,54 @@ export function LabMaker() {
               <li key={step}>{t(`lab-maker.how.${step}`)}</li>
             ))}
           </ol>
-          <Button look="primary" onClick={close}>
+          <Button look="primary" onClick={goToPlayground}>
             {t('lab-maker.start')}
           </Button>
         </div>
       )}
       {isUsable &&
-        (recording === null || !isLoaded ? <p>{t('shell.loading')}</p> : <Maker recording={recording} />)}
+        (recording === null || !isLoaded ? <p>{t('shell.loading')}</p> : <Draft recording={recording} />)}
     </Sheet>
+  );
+}
+
+/** A session keeps its first action as it grows, and a reset or another cluster has another one. */
+const originOf = ({ world, steps: [first] }: Recording): string =>
+  JSON.stringify([world.preset, world.seed, first?.atUs, first?.label]);
+
+/** There is one draft, so the teacher decides whether its text belongs to this lab. */
+function Draft({ recording }: { readonly recording: Recording }) {
+  const t = useText();
+  const draft = useDraft();
+  const origin = originOf(recording);
+  const [isStartingOver, setStartingOver] = useState(false);
+  const isForeign = draft.origin !== undefined && draft.origin !== origin && hasOwnText(draft);
+  useEffect(() => {
+    const saved = savedDraft.get();
+    if (saved.origin === undefined || !hasOwnText(saved)) changeDraft(() => ({ origin }));
+  }, [origin]);
+  if (!isForeign && !isStartingOver)
+    return <Maker recording={recording} onNew={() => setStartingOver(true)} />;
+  const keep = () => {
+    changeDraft(() => ({ origin }));
+    setStartingOver(false);
+  };
+  const discard = () => {
+    startNewDraft(origin);
+    setStartingOver(false);
+  };
+  const title = draft.texts.title.trim() || t('lab-maker.untitled');
+  return (
+    <div className={css.question}>
+      <p role="alert">{t(isForeign ? 'lab-maker.new.foreign' : 'lab-maker.new.own', { title })}</p>
+      <p>{t('lab-maker.new.detail')}</p>
+      <div>
+        <Button look="primary" onClick={keep}>
+          {t('lab-maker.new.keep')}
+        </Button>
+        <Button onClick={discard}>{t('lab-maker.new.discard')}</Button>
+      </div>
+    </div>
   );
 }
 
@@ -96,19 +141,16 @@ function useOfferedChecks(
     if (role === 'fails' && own === undefined) return [];
     const isDefault = check.isRecommended && !(role === 'guard' && 'experiment' in check.plan);
     const isChosen = role !== 'fails' && (included[check.key] ?? isDefault);
-    return [
-      {
-        ...check,
-        label: labels[check.key] ?? check.label,
-        role,
-        isChosen,
-        ...(own && { ownLine: own.line }),
-      },
-    ];
+    return [{ ...check, label: labels[check.key] ?? check.label, role, isChosen, ...(own && { own }) }];
   });
 }
 
-function Maker({ recording: { world, steps, endUs } }: { readonly recording: Recording }) {
+interface MakerProps {
+  readonly recording: Recording;
+  readonly onNew: () => void;
+}
+
+function Maker({ recording: { world, steps, endUs }, onNew }: MakerProps) {
   const isUnsaved = useStorageFailure([DRAFT_KEY]) !== undefined;
   const t = useText();
   const session = useSession();
@@ -158,10 +200,17 @@ function Maker({ recording: { world, steps, endUs } }: { readonly recording: Rec
             />
           </label>
         ))}
+        <p>{t('lab-maker.markup')}</p>
       </section>
       <div className={css.bottom}>
         {isUnsaved ? <StorageWarning prefixes={[DRAFT_KEY]} /> : <StorageNote />}
-        <MakerFooter draft={draft} onTry={(name, content) => void tryLab(name, content)} />
+        <MakerFooter draft={draft} onTry={(name, content) => void tryLab(name, content)}>
+          {hasOwnText(choices) && (
+            <Button look="quiet" onClick={onNew}>
+              {t('lab-maker.new')}
+            </Button>
+          )}
+        </MakerFooter>
       </div>
     </div>
   );

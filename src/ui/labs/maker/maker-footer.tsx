@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { describeObservation } from '../../../labs/observations/describe.ts';
 import { Button } from '../../kit/button.tsx';
 import { type Translate, useText } from '../../kit/i18n.ts';
@@ -40,9 +40,11 @@ async function problemOf(session: Session, name: string, draft: LabDraft, t: Tra
 export function MakerFooter({
   draft,
   onTry,
+  children,
 }: {
   readonly draft: LabDraft;
   readonly onTry: (name: string, content: string) => void;
+  readonly children: ReactNode;
 }) {
   const t = useText();
   const session = useSession();
@@ -68,6 +70,7 @@ export function MakerFooter({
         {outcome?.problem !== undefined && <StatusShape status={works ? 'ready' : 'warning'} size={16} />}
         {missing || outcome?.problem || t(idle)}
       </p>
+      {children}
       <Button
         look={works ? 'plain' : 'primary'}
         disabled={missing !== '' || isTesting}

@@ -4,6 +4,7 @@ import type { Action, JournalEntry } from '../../../protocol/action.ts';
 import { HOME, UPLOAD } from '../../../protocol/terminal.ts';
 import type { ObjectEvent } from '../../../protocol/trace.ts';
 import { fieldsOfAction } from '../../learn/editor/action-fields.ts';
+import { onlyReads } from '../../learn/editor/only-reads.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { fileCommand, objectCommand } from './object-command.ts';
 
@@ -24,8 +25,6 @@ type Recorded = Pick<RecordedStep, 'step' | 'label'> & Partial<RecordedStep>;
 
 /** A request reaches etcd well within this time. */
 const WRITE_DELAY_MAX_IN_US = 2_000_000;
-const LOOKS =
-  /^(?:(?:kubectl|k)\s+(?:(?:-n|--namespace)[ =]\S+\s+)?(?:get|describe|logs|top|events|explain|auth can-i|rollout history|(?:exec|run\b.*\s--rm)\b.*\s(?:curl|wget|nslookup|cat|ls))|curl|wget|cat|ls|clear|help|journalctl|systemctl status)\b[^;&>\n]*$/;
 
 /** The first write that the action at this instant caused. Later ones are the controllers' reactions. */
 function writeCausedAt(trace: TraceWindow, atUs: number): Recorded | undefined {
@@ -57,7 +56,6 @@ function recordLine({ line, session, files = {} }: Line, atUs: number, trace: Tr
     label: line,
     takesInUs: (exit?.atUs ?? atUs) - atUs,
     hasFailed: exit?.text !== '0',
-    isChange: !LOOKS.test(line),
   };
 }
 
@@ -107,11 +105,11 @@ export function recordedStepsOf(
   journal: readonly JournalEntry[],
   trace: TraceWindow,
 ): readonly RecordedStep[] {
-  return journal.flatMap(({ atUs }, index) => {
+  return journal.flatMap((entry, index) => {
     const recorded = record(journal, index, trace);
-    return recorded === undefined
-      ? []
-      : [{ atUs, takesInUs: 0, hasFailed: false, isChange: true, ...recorded }];
+    if (recorded === undefined) return [];
+    const isChange = !onlyReads(trace.events, entry);
+    return [{ atUs: entry.atUs, takesInUs: 0, hasFailed: false, isChange, ...recorded }];
   });
 }
 

@@ -58,8 +58,19 @@ function solutionOf({ solution, login, endUs }: LabDraft): readonly unknown[] {
   return login === '' ? steps : [`ssh ${login}`, ...steps];
 }
 
-/** Keeps a line that looks like a heading or a file marker as text. */
-const prose = (text: string): string => text.trim().replaceAll(/^(\s*)(#|---|\\)/gm, '$1\\$2');
+const CODE_BLOCK = /(^[^\S\n]*```.*\n(?:.*\n)*?[^\S\n]*```[^\S\n]*$)/m;
+
+/** Keeps a line that looks like a heading or a file marker as text. A code block would show the backslash. */
+const prose = (text: string): string =>
+  text
+    .trim()
+    .split(CODE_BLOCK)
+    .map((piece, i) =>
+      i % 2 === 0
+        ? piece.replaceAll(/^(\s*)(#|---|\\)/gm, '$1\\$2')
+        : piece.replaceAll(/^---[^\S\n]+\S/gm, ' $&'),
+    )
+    .join('');
 const oneLine = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 
 function markdownOf({ texts, checks }: LabDraft): string {
