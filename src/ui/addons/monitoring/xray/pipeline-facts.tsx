@@ -2,7 +2,7 @@
 import type { MetricsNotice, MetricsRule, MetricsTarget } from '../../../../protocol/addons/metrics.ts';
 import { type Translate, useText } from '../../../kit/i18n.ts';
 import { type FactRows, Facts } from '../../../inside/generic/facts.tsx';
-import { type AlertPipeline, type JobHealth, upQueryOf } from './pipeline-model.ts';
+import { type AlertPipeline, alertReasonOf, type JobHealth, upQueryOf } from './pipeline-model.ts';
 import { roleKindOf, settingText, waitTextOf, wholeSeconds } from './stage-props.ts';
 
 function scrapeFacts(t: Translate, target: MetricsTarget, us: number) {
@@ -32,6 +32,7 @@ export function PipelineFacts({ pipeline, us }: { readonly pipeline: AlertPipeli
   const { sources, jobs, target, rule, alert, firesAtUs, notice } = pipeline;
   const [state, time] = [alert?.state ?? 'inactive', alert ? wholeSeconds(Math.abs(firesAtUs - us)) : ''];
   const firing = alert && t(`prometheus.alert.${state === 'firing' ? 'fired' : 'fires'}`, { time });
+  const reason = alertReasonOf(pipeline);
   const every = target && t('prometheus.samples.every', { time: settingText(target.intervalInUs) });
   const waiting = t(state === 'firing' ? 'prometheus.notice.sending' : 'prometheus.notice.none');
   const targets = (n: number) => t('prometheus.targets', { n });
@@ -45,7 +46,7 @@ export function PipelineFacts({ pipeline, us }: { readonly pipeline: AlertPipeli
     [t('prometheus.scrape'), ...(target ? scrapeFacts(t, target, us) : [])],
     [t('prometheus.samples'), target ? upQueryOf(target) : t('prometheus.samples.absent'), every],
     [t('prometheus.rule'), ...(rule ? ruleFacts(t, rule, us) : [t('metrics.noRules')])],
-    [t('prometheus.alert'), state, firing, t(`prometheus.alert.${state}`)],
+    [t('prometheus.alert'), state, firing, reason && t(`prometheus.alert.${reason}`)],
     ['Alertmanager', ...(notice ? noticeFacts(t, notice, us) : [waiting])],
   ];
   return <Facts title={t('prometheus.view.pipeline')} rows={rows} />;

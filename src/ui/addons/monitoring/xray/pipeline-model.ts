@@ -109,3 +109,13 @@ export function alertPipelineOf(answer: MetricsAnswer, about: string): AlertPipe
     notice,
   };
 }
+
+/** Why the alert has its state. Undefined if no evaluation has had a result. */
+export function alertReasonOf({
+  rule,
+  alert,
+}: Pick<AlertPipeline, 'rule' | 'alert'>): MetricsAlert['state'] | 'elsewhere' | undefined {
+  if (alert !== undefined) return alert.state;
+  if (rule === undefined || rule.evaluatedAtUs < 0 || rule.error !== '') return undefined;
+  return rule.alerts.length > 0 ? 'elsewhere' : 'inactive';
+}
