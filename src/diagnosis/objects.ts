@@ -7,8 +7,9 @@ import type { KeyedObject } from '../kube/relations/object-index.ts';
 import type { Event } from '../kube/types/event.ts';
 import type { Pod } from '../kube/types/pod.ts';
 import type { Action } from '../protocol/action.ts';
+import type { CallScope } from '../protocol/program-call.ts';
 import type { Evidence } from './chain.ts';
-import { contextNamespaceIn, perSnapshot, type Snapshot } from './snapshot.ts';
+import { perSnapshot, type Snapshot, type TerminalCommand } from './snapshot.ts';
 
 /** Enough to name an object, which need not exist. */
 export interface Named {
@@ -35,39 +36,40 @@ export function namespaceFlag(namespace: string | undefined): string {
   return namespace === undefined || namespace === 'default' ? '' : ` -n ${namespace}`;
 }
 
-/** The namespace that a command line names. */
-export const namespaceIn = ({ line }: { readonly line: string }): string | undefined =>
-  /\s(?:-n|--namespace)[= ]+(\S+)/.exec(line)?.[1];
+type Typed = Pick<TerminalCommand, 'calls'>;
 
-/** The namespace in which a typed command works. */
-export const namespaceOfCommand = (command: { readonly line: string }, snapshot: Snapshot): string =>
-  namespaceIn(command) ?? (contextNamespaceIn(snapshot) || 'default');
+/** Where the line's client worked. Of several, the last that failed counts. */
+function scopeOf(calls: Typed['calls']): CallScope | undefined {
+  const clients = calls.filter(({ scope }) => scope !== undefined);
+  return (clients.findLast(({ exitCode }) => exitCode !== 0) ?? clients.at(-1))?.scope;
+}
+
+const podScopeOf = ({ calls }: Typed): CallScope | undefined =>
+  scopeOf(calls.filter(({ scope }) => scope?.name !== undefined));
+
+/** The namespace in which a typed command worked. */
+export const namespaceOfCommand = ({ calls }: Typed): string => scopeOf(calls)?.namespace ?? 'default';
 
 /** An ordinal, or generated characters, which have no vowels. */
 const REPLICA_SUFFIX = /(?:-[^\Waeiou]{6,10})?-[^\Waeiou]{5}$|-\d+$/;
 
 /** The Pod that a `kubectl exec` names. `deploy/shop` names `shop-…`. */
-export function podNamedIn(
-  command: { readonly line: string },
-  snapshot: Snapshot,
-): KeyedObject<Pod> | undefined {
-  const words = (command.line.split(' -- ')[0] ?? '').split(/[\s/]+/);
-  const pods = snapshot.objects.list<Pod>('pods', namespaceOfCommand(command, snapshot));
+export function podNamedIn(command: Typed, snapshot: Snapshot): KeyedObject<Pod> | undefined {
+  const scope = podScopeOf(command);
+  if (scope === undefined) return undefined;
+  const pods = snapshot.objects.list<Pod>('pods', scope.namespace);
   return (
-    pods.find((one) => words.includes(nameOf(one))) ??
+    pods.find((one) => nameOf(one) === scope.name) ??
     pods.find(
       (one) =>
-        !one.object.metadata.deletionTimestamp && words.includes(nameOf(one).replace(REPLICA_SUFFIX, '')),
+        !one.object.metadata.deletionTimestamp && nameOf(one).replace(REPLICA_SUFFIX, '') === scope.name,
     )
   );
 }
 
 /** The container that a `kubectl exec` runs in. */
-export const containerNamedIn = (
-  { line }: { readonly line: string },
-  { metadata, spec }: Pod,
-): string | undefined =>
-  /\s(?:-c|--container)[= ](\S+)/.exec(line.split(' -- ')[0] ?? '')?.[1] ??
+export const containerNamedIn = (command: Typed, { metadata, spec }: Pod): string | undefined =>
+  podScopeOf(command)?.container ??
   metadata.annotations?.['kubectl.kubernetes.io/default-container'] ??
   spec.containers[0]?.name;
 

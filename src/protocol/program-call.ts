@@ -99,6 +99,16 @@ export type Destination =
   /** The program that has started it, such as `xargs` or `ssh`. */
   | { readonly to: 'caller'; readonly id: number };
 
+/** Where a client works. */
+export interface CallScope {
+  /** From its flag, or else from its context. */
+  readonly namespace: string;
+  /** The name of the Pod or workload that it runs or connects to. */
+  readonly name?: string;
+  /** The container that its flag names. */
+  readonly container?: string;
+}
+
 export interface ProgramCall {
   /** Counts up from 1 in each terminal. */
   readonly id: number;
@@ -114,6 +124,7 @@ export interface ProgramCall {
   readonly flags: Readonly<Record<string, string>>;
   /** It reads only to prepare a write, or a connection to a container. */
   readonly purpose?: 'write' | 'connect';
+  readonly scope?: CallScope;
   /** The node on which it runs. */
   readonly machine?: string;
   readonly isBackground?: true;
@@ -127,7 +138,7 @@ export interface ProgramCall {
 
 /** Results are added to the earlier ones. */
 export type ProgramUpdate = Partial<
-  Pick<ProgramCall, 'command' | 'args' | 'flags' | 'purpose' | 'results' | 'exitCode'>
+  Pick<ProgramCall, 'command' | 'args' | 'flags' | 'purpose' | 'scope' | 'results' | 'exitCode'>
 >;
 
 /** A stretch of a log event's text, and the call that printed it. 0 stands for the shell or the terminal. */

@@ -144,7 +144,7 @@ export interface KubectlDetail {
   readonly browserOpenings?: number;
   /** What the terminal and the API's warnings have reported as not simulated. */
   readonly notices?: readonly CountedNotice[];
-  /** Set if a command without `-n` may not mean the default namespace. */
+  /** The current context's namespace, unless it is `default`. Empty if only another cluster's context sets one. */
   readonly contextNamespace?: string;
   /** Its current context, in a world with several clusters. */
   readonly context?: string;

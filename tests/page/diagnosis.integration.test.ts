@@ -154,11 +154,15 @@ test('Delete removes the selected object, and not the one of that name in the co
   expect([exists('default'), exists('dev')]).toEqual([false, true]);
 });
 
-test('kubectl edit opens the object in the context’s namespace', async () => {
+test('kubectl edit opens the object in the context’s namespace, and the Editor’s calls go there', async () => {
   const page = await openWithSameNameInContext();
   await typeLine(page, 'kubectl edit configmap words');
-  const editor = page.getByRole('textbox', { name: /^Editor: .*kubectl-edit/ });
+  const editor = page.getByRole('region', { name: 'Editor', exact: true }).getByRole('textbox');
   await page.eventually(() => editorText(editor)).toContain('namespace: dev');
+  await editor.fill('apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: more\n');
+  await expect(page.getByRole('group', { name: 'Changes to apply' })).toContainText(
+    'POST /api/v1/namespaces/dev/configmaps',
+  );
 });
 
 test('the Evidence panel counts the log lines that it shows, and no Service for a Pod that is not ready', async () => {

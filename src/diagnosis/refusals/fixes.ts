@@ -1,8 +1,9 @@
 /** The commands that apply a refused file again. */
+import { flagIn, parseCommands } from '../../kube/cli/parse-command.ts';
 import { HOME } from '../../protocol/terminal.ts';
 import type { Text } from '../../protocol/text.ts';
 import type { Fix } from '../chain.ts';
-import { namespaceIn, run } from '../objects.ts';
+import { run } from '../objects.ts';
 import type { Snapshot } from '../snapshot.ts';
 import { text } from '../texts.ts';
 import { type KeptRefusal, terminalIn } from './kept-refusals.ts';
@@ -22,7 +23,8 @@ export function applyCommandOf(refusal: KeptRefusal, snapshot: Snapshot): string
   const { path, version, reason, file, command } = refusal;
   if (path === undefined || file === 'gone') return undefined;
   const flag = version === undefined && reason !== 'subdirectories' ? '-k' : '-f';
-  const namespace = namespaceIn({ line: command });
+  const [parsed] = parseCommands(command);
+  const namespace = parsed && flagIn(parsed, 'namespace');
   return `kubectl apply ${flag} ${argumentFor(path, snapshot)}${namespace === undefined ? '' : ` -n ${namespace}`}`;
 }
 

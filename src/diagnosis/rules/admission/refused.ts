@@ -1,6 +1,7 @@
 /** Objects that admission control keeps a controller or a user from creating. */
 import { lookupTable } from '../../../base/lookup.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
+import { findResource } from '../../../kube/kinds/kinds.ts';
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { Job } from '../../../kube/types/batch.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
@@ -8,7 +9,15 @@ import type { DaemonSet, ReplicaSet } from '../../../kube/types/workload.ts';
 import type { Link } from '../../chain.ts';
 import { causeAt, excerpt, linkAt, linkTo } from '../../findings.ts';
 import { fullWidthAdvice } from '../../full-width.ts';
-import { controlledBy, lastEvent, type Named, nameOf, namespaceIn, quote, titleOf } from '../../objects.ts';
+import {
+  controlledBy,
+  lastEvent,
+  type Named,
+  nameOf,
+  namespaceOfCommand,
+  quote,
+  titleOf,
+} from '../../objects.ts';
 import { podSourceOf } from '../../pod-source.ts';
 import { keepsRefusals } from '../../refusals/kept-refusals.ts';
 import { isJobFinished, isRolloutAdvancing, isSuperseded } from '../../revisions.ts';
@@ -73,6 +82,10 @@ function isUnresolved(
   return !existing.some((one) => nameOf(one) === object.metadata.name);
 }
 
+/** The namespace of the command's object, unless its kind or resource has none. */
+const namespaceFor = (command: TerminalCommand, type: string): string | undefined =>
+  findResource(type.toLowerCase())?.namespaced === false ? undefined : namespaceOfCommand(command);
+
 const REFUSED = /(\w+)(\.[\w.]+)? "([^"]+)" is (?:forbidden|invalid): (?!User )/;
 const KINDS: Readonly<Record<string, string>> = lookupTable({
   pods: 'Pod',
@@ -88,7 +101,7 @@ function invalidObject(command: TerminalCommand, snapshot: Snapshot): Finding | 
   const [message = '', kind = '', name, field = '', error = ''] =
     INVALID.exec(command.stderr.join('\n')) ?? [];
   if (name === undefined || !isLastChange(command, snapshot)) return undefined;
-  const object = titleOf({ kind, metadata: { name, namespace: namespaceIn(command) } });
+  const object = titleOf({ kind, metadata: { name, namespace: namespaceFor(command, kind) } });
   return {
     links: [refusalLink(command, message)],
     rootCause: causeAt(
@@ -104,7 +117,7 @@ function refusedByWebhook(command: TerminalCommand, snapshot: Snapshot): Finding
   const message = command.stderr.find((line) => WEBHOOK_FAILED.test(line) || WEBHOOK_DENIED.test(line));
   if (message === undefined || !(WEBHOOK_DOWN.test(message) || isLastChange(command, snapshot)))
     return undefined;
-  const object = { apiVersion: '', kind: '', metadata: { namespace: namespaceIn(command) } };
+  const object = { apiVersion: '', kind: '', metadata: { namespace: namespaceOfCommand(command) } };
   const source = { key: command.key, object, title: `\`${excerpt(command.line, 44)}\``, specPath: '' };
   const finding = explainRefusal(message, source, snapshot);
   return finding && { ...finding, links: [refusalLink(command, message), ...finding.links] };
@@ -119,7 +132,7 @@ const refusedCommand: Rule = {
     const refusals = command.stderr.flatMap((message) => {
       const [, resource = '', group = '', name] = REFUSED.exec(message) ?? [];
       if (name === undefined) return [];
-      const namespace = namespaceIn(command);
+      const namespace = namespaceFor(command, resource);
       const object = {
         apiVersion: 'v1',
         kind: KINDS[resource] ?? resource,

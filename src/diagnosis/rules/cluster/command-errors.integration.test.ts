@@ -2,6 +2,7 @@ import { beforeAll, expect, test } from 'vitest';
 import type { Chain } from '../../chain.ts';
 import { diagnose } from '../../diagnose.ts';
 import { formatChains } from '../../report.ts';
+import { contextNamespaceIn } from '../../snapshot.ts';
 import { startCluster, type TestCluster } from '../../testing/breakage.ts';
 import { DNS, NETWORKING } from '../../testing/network.ts';
 import { inEnglish } from '../../texts.ts';
@@ -169,6 +170,8 @@ test('a missing program is blamed on the image of the chosen container alone', (
   cluster.wait(15);
   cluster.type('kubectl exec sample -c helper -- bash');
   expect(formatChains(diagnose(cluster.snapshot()))).toContain('The image (`busybox:1.36`) has no `bash`');
+  cluster.type('C=helper; kubectl exec sample -ic $C -- ksh');
+  expect(formatChains(diagnose(cluster.snapshot()))).toMatch(/`busybox:1.36`.*`ksh`/);
 });
 
 function inDevContext(): TestCluster {
@@ -204,4 +207,20 @@ test('a refused connection is still explained once the API server is back', () =
   cluster.act({ kind: 'heal-all' });
   cluster.wait(3);
   expect(formatChains(diagnose(cluster.snapshot()))).toContain('Nothing was listening on');
+});
+
+test('only the current context says which namespace a command means', () => {
+  const cluster = base.fork();
+  cluster.type('kubectl config set-context other --namespace=dev');
+  expect(contextNamespaceIn(cluster.snapshot())).toBeUndefined();
+  cluster.type('kubectl config use-context other');
+  expect(contextNamespaceIn(cluster.snapshot())).toBe('dev');
+});
+
+test("a refused object is named in the context's namespace", () => {
+  const cluster = inDevContext();
+  cluster.type('kubectl create configmap Words');
+  expect(formatChains(diagnose(cluster.snapshot()))).toContain('ConfigMap `dev/Words`');
+  cluster.type('kubectl create namespace Team');
+  expect(formatChains(diagnose(cluster.snapshot()))).toContain('Namespace `Team`');
 });

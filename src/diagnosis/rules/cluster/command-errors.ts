@@ -35,7 +35,7 @@ const KIND_SUFFIX = /-(?:pod|deploy(?:ment)?|svc|service|config(?:map)?|cm|secre
 /** An object that is simply gone, or a typo, needs no diagnosis. */
 const explainNotFound: Explain = ([resource = '', name = ''], command, snapshot) => {
   const { objects } = snapshot;
-  const own = namespaceOfCommand(command, snapshot);
+  const own = namespaceOfCommand(command);
   if (resource === 'namespaces')
     return /\b(?:apply|create|run)\b/.test(command.line) ? text('advice.no-namespace', { name }) : undefined;
   if (objects.list(resource, own).some((one) => nameOf(one) === name)) return undefined;
@@ -80,7 +80,7 @@ function missingPortOf(service: Service, port: string): Explanation | undefined 
 }
 
 const explainServicePort: Explain = ([name = '', port = ''], command, snapshot) => {
-  const service = snapshot.objects.get<Service>(`services/${namespaceOfCommand(command, snapshot)}/${name}`);
+  const service = snapshot.objects.get<Service>(`services/${namespaceOfCommand(command)}/${name}`);
   return service && missingPortOf(service, port);
 };
 
@@ -144,8 +144,7 @@ const explainProxyPort: Explain = ([address, port = ''], _command, snapshot) => 
 const explainExisting: Explain = ([resource = '', name = ''], command, snapshot) => {
   const { objects } = snapshot;
   const object =
-    objects.get(`${resource}/${namespaceOfCommand(command, snapshot)}/${name}`) ??
-    objects.get(`${resource}/${name}`);
+    objects.get(`${resource}/${namespaceOfCommand(command)}/${name}`) ?? objects.get(`${resource}/${name}`);
   if (object === undefined) return undefined;
   const params = { object: titleOf(object) };
   if (!command.calls.some((call) => call.command === 'kubectl create' && 'filename' in call.flags))

@@ -21,10 +21,10 @@ function stalledCommands({ trace }: Snapshot): readonly TerminalCommand[] {
   });
 }
 
-function awaitedBy({ line, stdout }: TerminalCommand, snapshot: Snapshot): readonly string[] {
-  const { objects } = snapshot;
+function awaitedBy(command: TerminalCommand, { objects }: Snapshot): readonly string[] {
+  const { line, stdout } = command;
   const words = new Set([line, ...stdout].join(' ').split(/[\s/"]+/));
-  const namespace = namespaceOfCommand({ line }, snapshot);
+  const namespace = namespaceOfCommand(command);
   const candidates = /\b(delete|drain)\b/.test(line)
     ? objects.all.filter(({ object }) => object.metadata.deletionTimestamp)
     : /\b(wait|rollout status|run|attach)\b/.test(line)

@@ -1,16 +1,19 @@
 /** What kubectl reports about its parsed command line. */
 import { commandOf, flagOf } from '../../../kube/cli/kubectl-grammar.ts';
 import { withoutLogin } from '../../../protocol/local-fact.ts';
-import type { ProgramCall, ProgramUpdate } from '../../../protocol/program-call.ts';
+import type { CallScope, ProgramCall, ProgramUpdate } from '../../../protocol/program-call.ts';
 import {
   type CommandLine,
   isOn,
   listOfFlag,
+  namespaceOf,
   parseCommand,
   positionalArgs,
   valueOfFlag,
 } from './command-line.ts';
+import { contextOf } from './kubeconfig.ts';
 import { dryRunOf } from './output.ts';
+import type { Kubeconfig } from './types.ts';
 
 /** Other flags may hold a token or a Secret's value. */
 const PUBLIC_FLAGS = new Set(['output', 'template', 'for', 'timeout', 'label-columns', 'revision', 'type']);
@@ -32,10 +35,17 @@ function purposeOf(line: CommandLine): Pick<ProgramCall, 'purpose'> {
   return WRITERS.test(line.command.name) && !isOn(line, 'list') ? { purpose: 'write' } : {};
 }
 
-export function commandFactsOf(words: readonly string[]): ProgramUpdate {
+function scopeOf(line: CommandLine): CallScope {
+  const hasPod = CONNECTORS.has(line.command.name) || line.command.name === 'run';
+  const name = hasPod ? line.args[0]?.split('/').at(-1) : undefined;
+  const container = valueOfFlag(line, 'container');
+  return { namespace: namespaceOf(line), ...(name && { name }), ...(container && { container }) };
+}
+
+export function commandFactsOf(words: readonly string[], kubeconfig: Kubeconfig): ProgramUpdate {
   const name = commandOf(positionalArgs(words))?.name ?? '';
   const command = `kubectl ${name}`.trim();
-  const line = parseCommand(words);
+  const line = parseCommand(words, contextOf(words, kubeconfig)?.namespace || 'default');
   if (typeof line !== 'object') return { command };
   const flags: Record<string, string> = {};
   for (const flag of line.flags.keys()) {
@@ -43,5 +53,5 @@ export function commandFactsOf(words: readonly string[]): ProgramUpdate {
     if (value !== undefined) flags[flag] = value;
   }
   const args = name === 'explain' || name.startsWith('config ') ? line.args : [];
-  return { command, args, flags, ...purposeOf(line) };
+  return { command, args, flags, scope: scopeOf(line), ...purposeOf(line) };
 }

@@ -6,7 +6,6 @@ import type { TerminalSession, ViewState } from '../../../protocol/view-state.ts
 import type { Context, Delivery, Part } from '../../sim/part.ts';
 import { uriOf } from '../../wires/http.ts';
 import type { TerminalDisks } from '../../wires/machine.ts';
-import { contextNamespaceOf } from './context-namespace.ts';
 import { failExternalRequests, handleExternal } from './external-clients.ts';
 import { fileVersionsOf } from './file-versions.ts';
 import { sourceFilesOf } from './source-files.ts';
@@ -127,8 +126,7 @@ function viewStateOf(config: KubectlConfig, state: KubectlState): ViewState {
       files,
       ...(sourceFiles.length > 0 && { sourceFiles }),
       ...(fileVersions && { fileVersions }),
-      ...(disk &&
-        contextNamespaceOf(disk) !== undefined && { contextNamespace: contextNamespaceOf(disk) ?? '' }),
+      ...(disk?.contextNamespace !== undefined && { contextNamespace: disk.contextNamespace }),
       ...portsViewOf(state),
       ...localClusterViewOf(state),
       ...imagesOn(disk),

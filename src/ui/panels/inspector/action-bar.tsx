@@ -27,7 +27,7 @@ import { editObject } from '../../widgets/terminal-input/kubectl-edit.ts';
 import css from './inspector.module.css';
 import { actionsFor, type ObjectAction } from './object-actions.ts';
 import own from './object.module.css';
-import { useContextNamespace } from './use-context-namespace.ts';
+import { useContextNamespace } from '../../widgets/kubectl/use-context-namespace.ts';
 
 const ICONS: Readonly<Record<ObjectAction['id'], LucideIcon>> = {
   restart: RotateCw,

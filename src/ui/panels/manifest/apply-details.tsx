@@ -7,6 +7,7 @@ import { useSession, useSessionState } from '../../session/hooks.ts';
 import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import { applyCalls } from '../../widgets/kubectl/apply-calls.ts';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
+import { useContextNamespace } from '../../widgets/kubectl/use-context-namespace.ts';
 import { selectFile } from '../../widgets/manifest/open-in-editor.ts';
 import { useRelations } from '../../widgets/objects/use-relations.ts';
 import type { ApplyTarget } from './apply-target.ts';
@@ -47,6 +48,7 @@ export function ApplyDetails({ target, checked, openPath, applying, onVersion }:
   const t = useText();
   const session = useSession();
   useSessionState((state) => state.playheadUs);
+  const namespace = useContextNamespace();
   const { command, output } = applying;
   const findingsOf = (issuesOf: (file: CheckedFile) => CheckedFile['warnings']): readonly Finding[] =>
     checked.flatMap((file) =>
@@ -78,6 +80,7 @@ export function ApplyDetails({ target, checked, openPath, applying, onVersion }:
       sent.add(key);
       return exists;
     },
+    namespace,
     customs,
   );
   const commands = [

@@ -2,9 +2,9 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import type { Resource } from '../../../kube/kinds/kinds.ts';
 import { Button } from '../../kit/button.tsx';
 import { type Translate, useText } from '../../kit/i18n.ts';
-import { fileEditsOf } from '../../session/file-edits.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { resourceOf } from '../../widgets/kubectl/apply-calls.ts';
+import { useContextNamespace } from '../../widgets/kubectl/use-context-namespace.ts';
 import { DiffBody } from '../inspector/body-view.tsx';
 import { type ApplyPreview, previewApply, isEmptyDiff, objectsByKey } from './changes.ts';
 import type { ManifestObject } from './check-manifest.ts';
@@ -48,7 +48,7 @@ export function ChangesView({ objects, withProblems, customs, fileCount, onVersi
   const t = useText();
   const session = useSession();
   useSessionState((state) => state.playheadUs);
-  const namespace = fileEditsOf(session).terminal?.contextNamespace || 'default';
+  const namespace = useContextNamespace() || 'default';
   const liveAt = (key: string) => session.trace.objectAt(key, session.playhead.us)?.object;
   // A manifest for an existing object may be partial, so its problems do not prove a rejection.
   const rejected = withProblems.filter(

@@ -66,14 +66,7 @@ export const objectsByKey = (
 ): ReadonlyMap<string, ManifestObject> =>
   new Map(
     objects.flatMap((entry) => {
-      const { metadata } = entry.object;
-      const key = storedKey(
-        {
-          ...entry.object,
-          metadata: { ...metadata, namespace: metadata.namespace || namespace },
-        },
-        customs,
-      );
+      const key = storedKey(entry.object, namespace, customs);
       return key === undefined ? [] : [[key, entry] as const];
     }),
   );

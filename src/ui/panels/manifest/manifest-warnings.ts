@@ -23,6 +23,7 @@ function plainTextInSecret(entry: ManifestObject): readonly ManifestIssue[] {
 export function warningsByFile(
   checks: readonly ManifestCheck[],
   cluster: ObjectIndex,
+  contextNamespace = 'default',
 ): readonly (readonly ManifestIssue[])[] {
   const hasIssues = checks.some(({ issues }) => issues.length > 0);
   const typed = checks
@@ -34,7 +35,7 @@ export function warningsByFile(
       const isNamespaced = kindOf(decoded.apiVersion, decoded.kind)?.namespaced === true;
       const object = applyDefaults({
         ...withSkeleton(decoded),
-        metadata: isNamespaced ? { ...metadata, namespace: namespace || 'default' } : metadata,
+        metadata: isNamespaced ? { ...metadata, namespace: namespace || contextNamespace } : metadata,
       });
       return { key: keyFor(object.apiVersion, object), object, source };
     })

@@ -67,11 +67,11 @@ describe('the manifest editor', () => {
 
   it('knows which requests apply will make', () => {
     const objects = checkManifest(manifestExamples[0]?.text ?? '').objects.map((entry) => entry.object);
-    expect(applyCalls(objects, () => false).map((call) => `${call.verb} ${call.path}`)).toEqual([
+    expect(applyCalls(objects, () => false, 'default').map((call) => `${call.verb} ${call.path}`)).toEqual([
       'GET /api/v1/namespaces/default/pods/web',
       'POST /api/v1/namespaces/default/pods?fieldManager=kubectl-client-side-apply',
     ]);
-    expect(applyCalls(objects, (key) => key === 'pods/default/web')[1]?.verb).toBe('PATCH');
+    expect(applyCalls(objects, (key) => key === 'pods/default/web', 'default')[1]?.verb).toBe('PATCH');
   });
 });
 

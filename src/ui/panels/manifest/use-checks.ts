@@ -9,8 +9,8 @@ import {
   publishWarnings,
 } from '../../objects/preview/draft-store.ts';
 import { useLinkMarks } from '../../objects/preview/use-link-marks.ts';
-import { fileEditsOf } from '../../session/file-edits.ts';
-import { useAtPlayhead, useSession } from '../../session/hooks.ts';
+import { useSession } from '../../session/hooks.ts';
+import { useContextNamespace } from '../../widgets/kubectl/use-context-namespace.ts';
 import { resolvePath } from '../../widgets/manifest/command-files.ts';
 import { selectFile } from '../../widgets/manifest/open-in-editor.ts';
 import { useRelations } from '../../widgets/objects/use-relations.ts';
@@ -50,7 +50,7 @@ function createChecker(): (path: string, text: string) => ManifestCheck {
 function usePublishedDraft(files: EditorFiles, target: ApplyTarget | undefined): Draft | null {
   const session = useSession();
   const { root, openPath, texts, paths, isStarter } = files;
-  const namespace = useAtPlayhead(() => fileEditsOf(session).terminal?.contextNamespace) || undefined;
+  const namespace = useContextNamespace() || undefined;
   const draft = useMemo((): Draft | null => {
     if (target === undefined || target.kind === 'kustomization' || isStarter) return null;
     return {
@@ -84,6 +84,7 @@ export function useChecks(files: EditorFiles, target: ApplyTarget | undefined): 
       })),
     [target, texts, checkOf],
   );
+  const namespace = useContextNamespace() || 'default';
   const hasWarnings = target?.kind !== 'kustomization';
   // The same lists until the warnings change, so that a write in the cluster does not close the editor's tooltip.
   const serialized = useMemo(
@@ -93,10 +94,11 @@ export function useChecks(files: EditorFiles, target: ApplyTarget | undefined): 
           ? warningsByFile(
               checked.map(({ check }) => check),
               index,
+              namespace,
             )
           : [],
       ),
-    [checked, index, hasWarnings],
+    [checked, index, namespace, hasWarnings],
   );
   const crds = JSON.stringify(index.list('customresourcedefinitions.apiextensions.k8s.io'));
   const definitions = useMemo(() => new ObjectIndex(JSON.parse(crds) as KeyedObject[]), [crds]);

@@ -26,7 +26,7 @@ const gateways = {
   plural: 'gateways',
   singular: 'gateway',
 };
-const scene = { files, exists: () => false, customs: [monitors, gateways] };
+const scene = { files, exists: () => false, customs: [monitors, gateways], namespace: 'default' };
 
 /** One of every form that a button has, in an order in which each finds its object. */
 const LINES = [

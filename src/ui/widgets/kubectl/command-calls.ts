@@ -2,11 +2,11 @@
  * Predicts the API calls of a kubectl command before it runs. Its integration test compares them with what
  * the engine's kubectl sends.
  */
+import { flagIn, type ParsedCommand, parseCommand } from '../../../kube/cli/parse-command.ts';
 import { apiPathOf, findAmong, findResource, type Resource } from '../../../kube/kinds/kinds.ts';
 import { objectsOf, parseManifest } from '../../../kube/manifest/manifest.ts';
 import { isObject, type KubeObject } from '../../../kube/json/value.ts';
 import { type ApiCall, applyCalls } from './apply-calls.ts';
-import { flagIn, type ParsedCommand, parseCommand } from './parse-command.ts';
 
 /** What a line is about, as addresses. */
 interface Target {
@@ -69,11 +69,11 @@ function kindAndName({ command, args: [first = '', second = ''] }: ParsedCommand
   return command.startsWith('create ') ? [command.split(' ')[1] ?? '', first] : [first, second];
 }
 
-function targetOf(line: ParsedCommand, customs: readonly Resource[]): Target | undefined {
+function targetOf(line: ParsedCommand, { customs, namespace: own }: Scene): Target | undefined {
   const [word = '', name = ''] = kindAndName(line);
   const resource = findResource(word) ?? findAmong(customs, word);
   if (resource === undefined) return undefined;
-  const namespace = flagIn(line, 'all-namespaces') === 'true' ? '' : (flagIn(line, 'namespace') ?? 'default');
+  const namespace = flagIn(line, 'all-namespaces') === 'true' ? '' : own;
   const selector = flagIn(line, 'selector');
   const isNamed = name !== '' && (selector === undefined || line.command.startsWith('create '));
   const all = apiPathOf(resource, namespace);
@@ -98,13 +98,14 @@ const PUBLISHED_CALLS: Readonly<Record<string, readonly ApiCall[]>> = {
   delete: [{ verb: 'DELETE', path: '/apis/{group}/{version}/…/{resource}/{name}' }],
 };
 
-function fileCalls(line: ParsedCommand, { files, exists, customs }: Scene): readonly ApiCall[] {
+function fileCalls(line: ParsedCommand, { files, exists, customs, namespace }: Scene): readonly ApiCall[] {
   const names = line.flags.flatMap(([flag, value]) => (flag === 'filename' ? [value] : []));
   if (names.every((name) => /^https?:/.test(name))) return PUBLISHED_CALLS[line.command] ?? [];
   if (line.command !== 'apply') return [];
   const calls = applyCalls(
     names.flatMap((name) => objectsIn(files[name] ?? '')),
     exists,
+    namespace,
     customs,
   );
   return flagIn(line, 'dry-run') === 'server'
@@ -118,14 +119,17 @@ interface Scene {
   readonly exists: (key: string) => boolean;
   /** The kinds that were defined in this cluster. */
   readonly customs: readonly Resource[];
+  /** For a line that names none. */
+  readonly namespace: string;
 }
 
 /** The requests that do a line's work, without discovery and waiting. Empty for a line that no button of the page has: nothing is guessed. */
-export function apiCallsOfCommand(text: string, scene: Scene): readonly ApiCall[] {
+export function apiCallsOfCommand(text: string, given: Scene): readonly ApiCall[] {
   const line = parseCommand(text);
   if (line === undefined) return [];
+  const scene = { ...given, namespace: flagIn(line, 'namespace') ?? given.namespace };
   if (flagIn(line, 'filename') !== undefined) return fileCalls(line, scene);
-  const target = targetOf(line, scene.customs);
+  const target = targetOf(line, scene);
   if (target === undefined) return [];
   return CALLS[line.command]?.(target) ?? (line.command.startsWith('create ') ? [post(target.list)] : []);
 }

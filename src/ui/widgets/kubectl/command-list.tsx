@@ -8,6 +8,7 @@ import css from './command-list.module.css';
 import { apiCallsOfCommand } from './command-calls.ts';
 import type { Command } from './command.ts';
 import './texts.ts';
+import { useContextNamespace } from './use-context-namespace.ts';
 
 const DEFINITIONS = 'customresourcedefinitions.apiextensions.k8s.io/';
 
@@ -46,12 +47,13 @@ function CommandDetails({ command }: { readonly command: Command }) {
   const line = useSessionState(({ cluster }) =>
     commandForCluster(command.isAsIs ? '' : cluster, command.line),
   );
+  const namespace = useContextNamespace() || 'default';
   const { files = {} } = command;
   const exists = (key: string) => trace.objectAt(key, playhead.us) !== undefined;
   const customs = trace
     .objectsAt(playhead.us, DEFINITIONS)
     .flatMap(({ object }) => resourcesOfDefinition(object as Definition));
-  const calls = apiCallsOfCommand(line, { files, exists, customs }).map(
+  const calls = apiCallsOfCommand(line, { files, exists, customs, namespace }).map(
     ({ verb, path }) => `${verb} ${path}`,
   );
   return (

@@ -1,4 +1,5 @@
 /** Handles `kubectl edit` by opening the object in the manifest editor. */
+import { flagIn, parseCommand } from '../../../kube/cli/parse-command.ts';
 import { findResource } from '../../../kube/kinds/kinds.ts';
 import { outputObject, printYaml } from '../../../kube/printers/yaml-json.ts';
 import { type JsonObject, objectKey } from '../../../kube/json/value.ts';
@@ -10,14 +11,13 @@ import { permits } from '../../session/permissions.ts';
 import { closeEvidenceIfCovering, openPanel } from '../../session/open-terminal.ts';
 import { selectFile } from '../manifest/open-in-editor.ts';
 
-const NAMESPACE_FLAG = /(?:-n|--namespace)[ =](\S+)/;
-
 /** The key of the object that `kubectl edit TYPE NAME` or `TYPE/NAME` means; undefined for any other line. */
-export function editTargetKey(line: string): string | undefined {
-  const [, namespace = 'default'] = NAMESPACE_FLAG.exec(line) ?? [];
-  const words = line.replace(NAMESPACE_FLAG, '').split(/\s+/);
-  if (words[0] !== 'kubectl' || words[1] !== 'edit') return undefined;
-  const [type = '', name = ''] = words.slice(2).join('/').split('/');
+export function editTargetKey(line: string, contextNamespace = 'default'): string | undefined {
+  const parsed = parseCommand(line);
+  // Other flags can change the object or the format, which is left to kubectl.
+  if (parsed?.command !== 'edit' || parsed.flags.some(([flag]) => flag !== 'namespace')) return undefined;
+  const namespace = flagIn(parsed, 'namespace') ?? contextNamespace;
+  const [type = '', name = ''] = parsed.args.join('/').split('/');
   const resource = findResource(type);
   if (resource === undefined || name === '') return undefined;
   const root = resource.group === '' ? resource.plural : `${resource.plural}.${resource.group}`;
@@ -26,10 +26,8 @@ export function editTargetKey(line: string): string | undefined {
 
 /** Opens the object that the line edits. Returns false if vi is to edit it instead, as it always does in a lab. */
 export function openEditTarget(session: Session, line: string): boolean {
-  // Only kubectl itself knows which of the contexts is current.
-  const isAmbiguous =
-    fileEditsOf(session).terminal?.contextNamespace !== undefined && !NAMESPACE_FLAG.test(line);
-  const key = permits(session.state, 'manifestEdit') && !isAmbiguous ? editTargetKey(line) : undefined;
+  const namespace = fileEditsOf(session).terminal?.contextNamespace || 'default';
+  const key = permits(session.state, 'manifestEdit') ? editTargetKey(line, namespace) : undefined;
   if (key === undefined || !session.trace.objectAt(key, session.playhead.us)?.object) return false;
   editObject(session, key);
   return true;

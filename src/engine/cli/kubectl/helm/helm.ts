@@ -87,7 +87,7 @@ function* drive(
 }
 
 /** The `--kube-*` flags mean what kubectl's flags mean, so kubectl's code chooses the credentials. */
-function withKubeconfig(shell: Shell, line: CommandLine, command: Command): Script {
+function* withKubeconfig(shell: Shell, line: CommandLine, command: Command): Script {
   const { kubeconfig, source, variables } = shell.environment;
   if (source.error !== undefined) throw new HelmError(`kubernetes cluster unreachable: ${source.error}`);
   const named = line.value('kube-context') || variables['HELM_KUBECONTEXT'];
@@ -106,6 +106,7 @@ function withKubeconfig(shell: Shell, line: CommandLine, command: Command): Scri
     string | undefined
   >;
   const namespace = line.value('namespace') || variables['HELM_NAMESPACE'] || context?.namespace || 'default';
+  yield { do: 'report', update: { scope: { namespace } } };
   const script = drive(
     shell,
     line,
@@ -114,7 +115,7 @@ function withKubeconfig(shell: Shell, line: CommandLine, command: Command): Scri
     serverOf([`--context=${context?.name ?? ''}`], kubeconfig),
   );
   const user = context?.user ?? '';
-  return impersonating(asKubectl, user, authenticated(asKubectl, shell, context, script));
+  return yield* impersonating(asKubectl, user, authenticated(asKubectl, shell, context, script));
 }
 
 /** Flags such as `--set` may hold credentials, so they have no values. */

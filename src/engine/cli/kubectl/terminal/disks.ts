@@ -90,11 +90,23 @@ function notifyKubelet({ config, context }: Draft, machine: string): void {
   if (kubelet !== undefined) context.stir(kubelet, FILES_CHANGED_TIMER, '');
 }
 
-/** The page shows the cluster that kubectl talks to. */
-function noteCurrentContext(draft: Draft, disk: DiskFiles): void {
-  const text = orUndefined(() => readOnlyView(disk).read(KUBECONFIG_PATH));
-  const config = parseKubeconfig(text ?? '', KUBECONFIG_PATH);
-  if (typeof config !== 'string') draft.state = { ...draft.state, currentContext: config.currentContext };
+const kubeconfigTextOn = (disk: DiskFiles): string =>
+  orUndefined(() => readOnlyView(disk).read(KUBECONFIG_PATH)) ?? '';
+
+/** The page shows the cluster that kubectl talks to, and must know the namespace in which kubectl works. */
+function noteCurrentContext(draft: Draft, before: DiskFiles): void {
+  const disk = diskOf(draft, '');
+  const text = kubeconfigTextOn(disk);
+  const config = text === kubeconfigTextOn(before) ? undefined : parseKubeconfig(text, KUBECONFIG_PATH);
+  if (typeof config !== 'object') return;
+  const { currentContext, contexts } = config;
+  const hasSeveralClusters = draft.config.contexts !== undefined;
+  if (hasSeveralClusters) draft.state = { ...draft.state, currentContext };
+  const others = contexts.filter(({ namespace }) => namespace !== '' && namespace !== 'default');
+  const current = others.find(({ name }) => name === currentContext);
+  // The page's commands choose a cluster with `--context`.
+  const fallback = hasSeveralClusters && others.length > 0 ? '' : undefined;
+  putDisk(draft, '', { ...disk, contextNamespace: current?.namespace ?? fallback });
 }
 
 /** Configuration files that are only there to be read. */
@@ -137,7 +149,7 @@ export function withFiles<T>(draft: Draft, { session, machine }: Place, use: (fi
     changeSession(draft, session, { firstWrite: { machine, layer: disk.layer } });
   if (machine !== '') reportUnreadChanges(draft, session, disk, changed);
   if (machine !== '') notifyKubelet(draft, machine);
-  else if (draft.config.contexts !== undefined) noteCurrentContext(draft, changed);
+  else noteCurrentContext(draft, disk);
   const runtime = runtimeOf(draft, machine);
   if (runtime !== undefined) sendToRuntime(runtime, disk.layer, changed.layer, draft.context);
   return result;

@@ -95,7 +95,7 @@ export function* kubectlProgram(shell: Shell, config: KubectlConfig): Script {
   const fields = { command: commandOf(positionalArgs(words))?.name ?? '', verbosity: verbosityOf(words) };
   const script = withLocalNames(withResults(withFreshDiscovery(forServer(shell, server))), shell);
   const notices = kubeadmNotices(shell, config);
-  yield { do: 'report', update: commandFactsOf(words) };
+  yield { do: 'report', update: commandFactsOf(words, environment.kubeconfig) };
   let step = script.next();
   while (!step.done) {
     const todo = step.value;

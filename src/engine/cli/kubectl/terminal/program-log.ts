@@ -16,7 +16,7 @@ const withClippedTexts = <Value extends object>(value: Value): Value =>
     Object.entries(value).map(([key, one]) => [key, typeof one === 'string' ? clipped(one) : one]),
   ) as Value;
 
-function updated(call: ProgramCall, { args, flags, results, ...rest }: ProgramUpdate): ProgramCall {
+function updated(call: ProgramCall, { args, flags, scope, results, ...rest }: ProgramUpdate): ProgramCall {
   const all = results && [...call.results, ...results.slice(0, ITEMS_MAX).map(withClippedTexts)];
   const distinct = all && new Map(all.map((one) => [JSON.stringify(one), one]));
   return {
@@ -24,6 +24,7 @@ function updated(call: ProgramCall, { args, flags, results, ...rest }: ProgramUp
     ...rest,
     ...(args && { args: args.slice(0, ITEMS_MAX).map(clipped) }),
     ...(flags && { flags: withClippedTexts(flags) }),
+    ...(scope && { scope: withClippedTexts(scope) }),
     ...(distinct && { results: [...distinct.values()].slice(0, ITEMS_MAX) }),
   };
 }

@@ -154,6 +154,8 @@ export interface Disk extends DiskFiles, ImageHost {
   readonly supplied: ReadonlyMap<string, string>;
   /** The runtime's files when they were last compared with these. */
   readonly seenInRuntime?: DiskFiles['layer'];
+  /** What ~/.kube/config says, as in `KubectlDetail`. The view state cannot parse it, because the YAML parser loads later. */
+  readonly contextNamespace?: string | undefined;
 }
 
 export interface TerminalState {

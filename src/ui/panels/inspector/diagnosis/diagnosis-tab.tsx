@@ -13,7 +13,7 @@ import { selectionOfSubject } from '../../../widgets/diagnosis/open-diagnosis.ts
 import { chainId, useShownChain } from '../../../widgets/diagnosis/shown-chain.ts';
 import { useRelations } from '../../../widgets/objects/use-relations.ts';
 import { describeCommand } from '../object-actions.ts';
-import { useContextNamespace } from '../use-context-namespace.ts';
+import { useContextNamespace } from '../../../widgets/kubectl/use-context-namespace.ts';
 import { PANEL_ID } from '../page-parts.tsx';
 import { ChainView } from './chain-view.tsx';
 import { CommandLine } from './command-line.tsx';

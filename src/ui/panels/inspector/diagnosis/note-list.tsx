@@ -2,7 +2,7 @@ import { Info } from 'lucide-react';
 import type { Note } from '../../../../diagnosis/notes/note.ts';
 import { withDefaultNamespace } from '../../../../kube/cli/default-namespace.ts';
 import { useText } from '../../../kit/i18n.ts';
-import { useContextNamespace } from '../use-context-namespace.ts';
+import { useContextNamespace } from '../../../widgets/kubectl/use-context-namespace.ts';
 import { CommandLine } from './command-line.tsx';
 import css from './diagnosis.module.css';
 import { Sentence } from './sentence.tsx';
