@@ -65,6 +65,15 @@ test('the first page ends by explaining its switches, and leads to lesson 2', as
   await expect(page.locator('[data-lesson-id][data-step]')).toHaveAttribute('data-lesson-id', COURSE[1].id);
 });
 
+test('Learn offers lesson 1 until it is finished', async () => {
+  const page = await new TestBrowser(WITHOUT_MOTION).open('/');
+  await button(page, 'Run your first Pod').click();
+  await expect(sceneOf(page)).toHaveAttribute('data-motion', 'request');
+  await page.keyboard.press('ArrowRight');
+  await button(page, 'All lessons').click();
+  await expect(button(page, 'Start: Your first Pod')).toBeVisible();
+});
+
 test('the steps have distinct names and one tab stop', async () => {
   const page = await openPage('/', WITHOUT_MOTION);
   const steps = page.getByRole('list', { name: 'Steps of the decision' });

@@ -1,6 +1,5 @@
 /** Runs the first page's own session while that place is on screen. */
 import { createStore } from 'zustand/vanilla';
-import { hasRunFirstPod } from '../../ui/lesson-state/first-page-progress.ts';
 import type { Loader } from '../../ui/session/places/loader.ts';
 import { goTo } from '../../ui/session/places/navigator.ts';
 import type { Session } from '../../ui/session/session.ts';
@@ -41,7 +40,6 @@ export function activateFirstPage(page: Session): () => void {
     stopGuessing();
     // Until the scene supplies its steps, the first one belongs to the setup.
     hasWeb = session.playhead.playedToUs > Math.max(session.storySteps[0]?.standUs ?? 0, SUBMIT_AT_US);
-    if (hasWeb) hasRunFirstPod.set(true);
     stop();
     close();
     firstPageStore.setState(null, true);

@@ -15,6 +15,11 @@ const leftLesson = (progress: ProgressByLesson): LessonCard | undefined =>
     return saved.isLeft && isInProgress(saved);
   });
 
+/** Lesson 1 saves no step, so it is offered from its start until it is done or the user has moved on in the course. */
+export const isFirstPageNext = (progress: ProgressByLesson): boolean =>
+  leftLesson(progress) === undefined &&
+  COURSE.map(({ id }) => progress[id] ?? NO_PROGRESS).every((saved) => !saved.isDone && !isInProgress(saved));
+
 /** Whether the course's final task comes before the next lesson, unless it is done. */
 export const hasReachedFinalTask = (progress: ProgressByLesson): boolean =>
   leftLesson(progress) === undefined &&
