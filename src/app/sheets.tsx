@@ -1,7 +1,7 @@
 import { lazy, Suspense } from 'react';
 import { useSessionState } from '../ui/session/hooks.ts';
 import type { SessionState } from '../ui/session/state.ts';
-import { TypeAhead } from './type-ahead.ts';
+import { useTypeAhead } from '../ui/widgets/type-ahead.ts';
 
 // The first picture needs none of them: each comes when it is asked for.
 const Palette = lazy(async () => ({ default: (await import('./palette/palette.tsx')).Palette }));
@@ -69,10 +69,11 @@ const sheets = {
 /** The sheet that lies over the page, if any. */
 export function Sheets() {
   const overlay = useSessionState((state) => state.overlay);
+  useTypeAhead();
   if (overlay === null) return null;
   const Sheet = sheets[overlay];
   return (
-    <Suspense fallback={overlay === 'palette' && <TypeAhead />}>
+    <Suspense fallback={null}>
       <Sheet />
     </Suspense>
   );

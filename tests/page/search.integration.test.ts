@@ -62,3 +62,18 @@ test('the search opens objects, tables and problems, and understands Chinese on 
   await choose('why is shop not working', /ngnix.*Problem$/);
   await expect(page.getByRole('tab', { name: /^Diagnosis/ })).toHaveAttribute('aria-selected', 'true');
 });
+
+test.each([
+  ['g', 'go-to', 'combobox'],
+  ['m', 'bookmark-sheet', 'textbox'],
+])('after %s, what is typed while %s loads goes into its field', async (key, chunk, role) => {
+  const page = await openPaused();
+  page.profile.chunkWaits = (name) => name === chunk;
+  await page.locator('#map').press(key);
+  await page.keyboard.type('pu');
+  page.profile.chunkGate.release();
+  const field = page.getByRole('dialog').getByRole(role);
+  await expect(field).toHaveValue('pu');
+  await page.keyboard.type('ll');
+  await expect(field).toHaveValue('pull');
+});

@@ -1,13 +1,13 @@
 import '../../ui/search/texts.ts';
 import { Command } from 'cmdk';
-import { type FocusEvent, useEffect, useMemo, useRef, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import { Button } from '../../ui/kit/button.tsx';
 import { useText } from '../../ui/kit/i18n.ts';
 import { Sheet } from '../../ui/kit/sheet.tsx';
 import { useSession, useSessionState } from '../../ui/session/hooks.ts';
 import { CommandFold } from '../../ui/widgets/kubectl/command-button.tsx';
 import { useFirstPodCommand } from '../../ui/widgets/kubectl/first-pod-button.tsx';
-import { forgetTypedAhead, typedAhead } from '../type-ahead.ts';
+import { moveCaretToEnd, useTypedAhead } from '../../ui/widgets/type-ahead.ts';
 import { type Entry, entryKey } from './entry.ts';
 import { EntryRow } from './entry-row.tsx';
 import { problemEntry } from './object-search.ts';
@@ -34,15 +34,9 @@ export function Palette() {
   );
 }
 
-/** The dialog selects the text of the field that it focuses, so the next key would replace what was typed ahead. */
-function moveCaretToEnd({ currentTarget: input }: FocusEvent<HTMLInputElement>): void {
-  queueMicrotask(() => input.setSelectionRange(input.value.length, input.value.length));
-}
-
 function PaletteBody() {
   const t = useText();
-  const [text, setText] = useState(typedAhead);
-  useEffect(forgetTypedAhead, []);
+  const [text, setText] = useState(useTypedAhead());
   const [chosenKey, setChosenKey] = useState('');
   const input = useRef<HTMLInputElement>(null);
   const query = text.trim();

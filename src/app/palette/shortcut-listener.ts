@@ -22,9 +22,6 @@ const TEXT = 'input, textarea, select, [contenteditable="true"], .xterm, .cm-edi
 const OWN_ARROWS =
   '[role="menu"], [role="listbox"], [role="radiogroup"], [role="tablist"], [role="grid"], [role="tree"], [data-own-arrows]';
 
-/** These begin with a text field, and the user may type before their code has loaded. */
-const TYPED_INTO: ReadonlySet<Session['state']['overlay']> = new Set(['palette', 'go-to', 'mark']);
-
 function isTaken(event: KeyboardEvent, command: string): boolean {
   // Where the focus is now: a clicked button has just lost it, and the event still names that button.
   const target = document.activeElement ?? event.target;
@@ -79,7 +76,7 @@ function handle(event: KeyboardEvent, session: Session, shown: Session): void {
   const press = keyPressOf(event);
   const id = commandOfKey(press, session.state.ownKeys);
   if (id === null || !isAvailable(id, session) || !applies(id, session, shown) || isTaken(event, id)) return;
-  if (isSingleKey(press) && (!session.state.shortcutsOn || TYPED_INTO.has(session.state.overlay))) return;
+  if (isSingleKey(press) && !session.state.shortcutsOn) return;
   event.preventDefault();
   // Some clickers send B for their black key: before a class it must not heal what was broken.
   const isBlackKey = id === 'heal' && press.key.toLowerCase() === 'b' && session.state.textSize === 'large';

@@ -58,7 +58,7 @@ export function Sheet({ open, onOpenChange, title, place = 'center', bare = fals
             if (bare) return;
             event.preventDefault();
             // Keys scroll only the box that has the focus, or one around it.
-            body.current?.focus();
+            (body.current?.querySelector<HTMLElement>('[data-autofocus]') ?? body.current)?.focus();
           }}
         >
           {bare ? (

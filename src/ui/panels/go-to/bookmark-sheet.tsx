@@ -6,6 +6,7 @@ import { Sheet } from '../../kit/sheet.tsx';
 import { formatClock } from '../../kit/template.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { userBookmarkAt } from '../../storage/user-bookmark-list.ts';
+import { moveCaretToEnd, useTypedAhead } from '../../widgets/type-ahead.ts';
 import css from './go-to.module.css';
 
 /** Names the playhead's instant, or takes its name away. */
@@ -15,6 +16,7 @@ export function BookmarkSheet() {
   const us = useSessionState((state) => state.playheadUs);
   const count = useSessionState((state) => state.bookmarks.length);
   const known = userBookmarkAt(session.state, us);
+  const typed = useTypedAhead();
   const close = () => session.set({ overlay: null });
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
@@ -26,9 +28,10 @@ export function BookmarkSheet() {
     <Sheet open onOpenChange={close} title={t('transport.mark.title', { clock: formatClock(us) })}>
       <form className={css.mark} onSubmit={submit}>
         <input
-          ref={(input) => input?.select()}
+          data-autofocus
+          onFocus={typed === '' ? ({ currentTarget }) => currentTarget.select() : moveCaretToEnd}
           name="name"
-          defaultValue={known?.name ?? t('transport.mark.default', { n: count + 1 })}
+          defaultValue={typed || (known?.name ?? t('transport.mark.default', { n: count + 1 }))}
           maxLength={60}
           aria-label={t('transport.mark.name')}
           autoComplete="off"

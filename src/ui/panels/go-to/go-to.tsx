@@ -9,6 +9,7 @@ import { useSession, useSessionState } from '../../session/hooks.ts';
 import { userBookmarksOnBranch } from '../../storage/user-bookmark-list.ts';
 import { describeEvent } from '../../narration/event-text.ts';
 import { partNames } from '../../narration/part-names.ts';
+import { moveCaretToEnd, useTypedAhead } from '../../widgets/type-ahead.ts';
 import css from './go-to.module.css';
 import { type GoToResult, findGoToResults } from './search.ts';
 
@@ -30,7 +31,7 @@ export function GoTo() {
     useSessionState((state) => state.frontierUs),
     Math.floor(session.playhead.playedToUs),
   );
-  const [line, setLine] = useState('');
+  const [line, setLine] = useState(useTypedAhead());
   const names = useMemo(() => partNames(roster), [roster]);
   const found = findGoToResults(line, {
     trace: session.trace,
@@ -60,6 +61,7 @@ export function GoTo() {
           placeholder={t('transport.goto.hint')}
           value={line}
           onValueChange={setLine}
+          onFocus={moveCaretToEnd}
         />
         <Command.List className={css.list}>
           {found.length === 0 && line.trim() === '' && <p className={css.help}>{t('transport.goto.help')}</p>}
