@@ -78,6 +78,10 @@ export function pointsByCheck(lab: Lab, results: readonly CheckResult[]): Readon
 export const failedChecksOf = (lab: Lab, grade: Grade | null): readonly GradedCheck[] =>
   scoredChecksOf(lab, grade?.results ?? []).filter(({ passed }) => passed === false);
 
+/** Whether the work itself has earned any, whatever hints or a broken guard then take away. */
+export const hasEarnedPoints = (lab: Lab, grade: Grade | null): boolean =>
+  scoredChecksOf(lab, grade?.results ?? []).some((row) => row.passed && earnsPoints(row));
+
 /** Checks that passed from the start earn nothing, and a broken guard forfeits the score. */
 export function gradeOf(lab: Lab, results: readonly CheckResult[], hints: number): Grade {
   const rows = scoredChecksOf(lab, results);

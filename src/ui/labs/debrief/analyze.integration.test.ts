@@ -4,13 +4,16 @@ import { loadLabSource } from '../../../labs/catalog.ts';
 import type { Lab, LabSource } from '../../../labs/format/lab.ts';
 import { readLab } from '../../../labs/format/read-lab.ts';
 import { type Action, stepsOf } from '../../../protocol/action.ts';
+import { translatorFor } from '../../kit/i18n.ts';
 import { Session } from '../../session/session.ts';
 import { realEngine } from '../../session/testing/real-engine.ts';
 import { whenReady } from '../../session/when-ready.ts';
 import { memoryJournal } from '../../storage/journal.ts';
 import { solutionLines } from '../hints/findings.ts';
 import { analyzeAttempt } from './analyze.ts';
+import { outcomeText } from './outcome-text.ts';
 import { plantingCommands } from './replay.ts';
+import './texts.ts';
 
 const source = (await loadLabSource('service-unreachable')) as LabSource;
 
@@ -34,8 +37,11 @@ async function debrief(lab: Lab, steps: readonly (string | Action)[], passed = f
   await session.start({ saved: { steps: stepsOf(recordOf(lab, actions)), place }, view: {} });
   await whenReady(session.store);
   const { commands, problems } = await analyzeAttempt(session, lab, { actions, endUs }, passed);
-  const lines = commands.map(({ label, outcome, changed }) => `${label.text}: ${outcome} ${changed}`.trim());
-  return { session, lines, isFixed: problems[0]?.isFixed };
+  const lines = commands.map(({ label, outcome, changes }) =>
+    `${label.text}: ${outcome} ${changes.map(({ name }) => name).join(' ')}`.trim(),
+  );
+  const notes = commands.map((one) => outcomeText(translatorFor('en'), one, { lab, stillFails: false }));
+  return { session, lines, notes, isFixed: problems[0]?.isFixed };
 }
 
 test('the fix gets the credit, although its rollout ends after later changes', async () => {
@@ -127,8 +133,47 @@ test('a query that answers with its exit code has not failed', async () => {
     'kubectl create configmap new --dry-run=client -o yaml > new.yaml',
     'kubectl diff -f new.yaml',
     'kubectl diff -f missing.yaml',
+    'kubectl get nodes; kubectl diff -f new.yaml',
+    'kubectl get nodes | grep missing',
+    'cat missing | grep a',
+    'kubectl get pod missing 2>&1 | cat',
   ]);
-  expect(lines.map((line) => line.split(': ')[1])).toEqual(['read', 'ran', 'read', 'failed']);
+  expect(lines.map((line) => line.split(': ')[1]).join(' ')).toBe(
+    'read ran read failed read read failed failed',
+  );
+});
+
+test('systemctl answers with its exit code, and what the cluster then does is not its change', async () => {
+  const lab = readLab((await loadLabSource('task-worker-down')) as LabSource, 1).lab as Lab;
+  const { notes } = await debrief(lab, [
+    'ssh node-1 systemctl status containerd',
+    'echo state; ssh node-1 systemctl is-active -q containerd',
+    'ssh node-1 systemctl start missing',
+    'ssh node-1 systemctl start containerd',
+    'ssh cp-1 kubeadm token create abcdef.0123456789abcdef',
+  ]);
+  expect(notes).toEqual([
+    'Read only',
+    'Read only',
+    'Failed',
+    'Ran',
+    'Created secrets/bootstrap-token-abcdef',
+  ]);
+});
+
+test('a command is described by all of its own writes', async () => {
+  const { notes } = await debrief(variantWith('probe').lab, [
+    'kubectl run a --image=nginx:1.27; kubectl run b --image=nginx:1.27',
+    'kubectl expose pod a --port=80',
+    'kubectl label pods --all tier=web',
+    'kubectl label pod a c=d; kubectl delete pod b --wait=false',
+  ]);
+  expect(notes).toEqual([
+    'Created 2 objects: pods/a, pods/b',
+    'Created services/a',
+    'Changed 2 objects: pods/a, pods/b',
+    'Changed pods/a · Deleted pods/b',
+  ]);
 });
 
 test.each([

@@ -6,7 +6,8 @@ import type { ExternalResponse } from '../../../protocol/update.ts';
 import type { Session } from '../../session/session.ts';
 import { fixedCheckOf } from '../hints/findings.ts';
 import { checkLab } from '../state/check-lab.ts';
-import { terminalCommands, writesByRoot } from './commands.ts';
+import { writesByRoot } from './changes.ts';
+import { terminalCommands } from './commands.ts';
 import { externalCommands } from './external-commands.ts';
 import { type DebriefFacts, type FixedProbe, judgeCommands } from './outcomes.ts';
 

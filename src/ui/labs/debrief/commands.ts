@@ -1,10 +1,11 @@
 /** Reads the commands of a terminal, with their results, from the trace. */
 import type { JournalEntry } from '../../../protocol/action.ts';
-import type { EventId } from '../../../protocol/ids.ts';
 import type { LogEvent } from '../../../protocol/trace.ts';
-import { commandsIn, type TerminalCommand } from '../../trace/terminal-commands.ts';
+import { commandsIn } from '../../trace/terminal-commands.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { type CommandLabel, commandLabelOf } from '../state/command-label.ts';
+import { CHANGE_VERBS, type Change, changesOf, rootOf, type WritesByRoot } from './changes.ts';
+import { hasFailed } from './failure.ts';
 
 export interface RunCommand {
   /** What `replayCommand` takes. Its text is the whole line. */
@@ -14,44 +15,22 @@ export interface RunCommand {
   readonly actsAtUs: number;
   readonly output: string;
   readonly hasFailed: boolean;
-  /** The first object that it changed, as `deployments/web`, or the file that it saved. Empty if none is known. */
-  readonly changed: string;
+  /** The objects that it wrote, or the file that it saved. */
+  readonly changes: readonly Change[];
   /** It came from a real client, which formats its output where the page cannot see it. */
   readonly isExternal: boolean;
 }
 
-/** The keys of the objects that each action changed, in order, by the action's root event. */
-export type WritesByRoot = ReadonlyMap<EventId, readonly string[]>;
-
-const INTERRUPTED = '130';
 /** kubectl's confirmation of a write, such as `service/web patched` or `pod "web" deleted`. */
 const CONFIRMATION =
-  /^([a-z]+)[\w.]*(?:\/| ")([^\s"]+)"? (?!unchanged|skipped|already|not |condition|.*\((?:no change|.*dry run)\))\w/m;
+  /^([a-z]+)[\w.]*(?:\/| ")([^\s"]+)"? (?!unchanged|skipped|already|not |condition|.*\((?:no change|.*dry run)\))(\w+)/gm;
 
-export const rootOf = (trace: TraceWindow, event: EventId): EventId => trace.causesOf(event).at(-1)?.id ?? 0;
-
-export function writesByRoot(trace: TraceWindow, fromUs: number, toUs: number): WritesByRoot {
-  const writes = new Map<EventId, string[]>();
-  for (const event of trace.eventsBetween(fromUs - 1, toUs)) {
-    if (event.kind !== 'object' || event.background || /^(events|leases)[./]/.test(event.key)) continue;
-    const root = rootOf(trace, event.id);
-    const keys = writes.get(root) ?? [];
-    keys.push(event.key);
-    writes.set(root, keys);
-  }
-  return writes;
-}
-
-/** `deployments.apps/shop/web` becomes `deployments/web`. */
-export const shortKeyOf = (key: string): string => key.replace(/[./].*\//, '/').replace(/\.[^/]*\//, '/');
-
-/** For these, an exit code other than 0 is an answer: "no", "it differs" or "inactive". */
-const ANSWERS_WITH_EXIT_CODE = /^(auth can-i|diff|systemctl (status|is-.*))$/;
-
-/** An error message can be the last thing in a pipeline that still exits with 0. */
-const hasFailed = ({ exit, output }: TerminalCommand, { text: name }: CommandLabel): boolean =>
-  (exit !== null && !['0', INTERRUPTED].includes(exit.text) && !ANSWERS_WITH_EXIT_CODE.test(name)) ||
-  output.some(({ stream, text }) => stream === 'stderr' && /^(error: |Error from server)/.test(text));
+/** The trace keeps only the output of old commands, not their writes. */
+const confirmedChanges = (output: string): readonly Change[] =>
+  [...output.matchAll(CONFIRMATION)].map(([, kind, name, word]) => ({
+    verb: CHANGE_VERBS.find((verb) => verb === word) ?? (word === 'exposed' ? 'created' : 'changed'),
+    name: `${kind}/${name}`,
+  }));
 
 export function terminalCommands(
   trace: TraceWindow,
@@ -83,17 +62,15 @@ export function terminalCommands(
     const output = command.output.map(({ text }) => text).join('\n');
     const save = saves.find(isDuring);
     const roots = [rootOf(trace, prompt.id), ...editorNotes.filter(isDuring).map(({ id }) => id)];
-    const [key] = roots.flatMap((root) => writes.get(root) ?? []);
-    // The trace keeps only the output of old commands, not their writes.
-    const confirmed = prompt.atUs < trace.startUs ? CONFIRMATION.exec(output)?.slice(1).join('/') : undefined;
+    const written = prompt.atUs < trace.startUs ? confirmedChanges(output) : changesOf(trace, roots, writes);
     const file = label.verb === '' ? save?.path.split('/').at(-1) : undefined;
     return {
       prompt,
       label,
       actsAtUs: save?.atUs ?? prompt.atUs,
       output,
-      hasFailed: hasFailed(command, label),
-      changed: file ?? (key === undefined ? (confirmed ?? '') : shortKeyOf(key)),
+      hasFailed: hasFailed(command),
+      changes: file === undefined ? written : [{ verb: 'changed', name: file } as const],
       isExternal: false,
     };
   });

@@ -40,7 +40,7 @@ function useFacts(
 
 /** A build lab has no fault to replay, only the student's changes. */
 const mayHaveReplay = ({ lab }: LabTask, facts: DebriefFacts | null): boolean =>
-  facts === null || lab.kind !== 'build' || facts.commands.some(({ changed }) => changed !== '');
+  facts === null || lab.kind !== 'build' || facts.commands.some(({ changes }) => changes.length > 0);
 
 function Sheet({ task, grade: { passed, score } }: { readonly task: LabTask; readonly grade: Grade }) {
   const t = useText();
@@ -93,7 +93,7 @@ function Sheet({ task, grade: { passed, score } }: { readonly task: LabTask; rea
           ) : (
             <Findings
               facts={facts}
-              verdict={{ lab, isWorkaround: !passed && facts.problems.every(({ isFixed }) => isFixed) }}
+              verdict={{ lab, stillFails: !passed && facts.problems.every(({ isFixed }) => isFixed) }}
             />
           )}
         </div>
@@ -127,7 +127,7 @@ function Findings({ facts, verdict }: { readonly facts: DebriefFacts; readonly v
             <Explanation
               key={history.problem.id}
               history={history}
-              showsSolution={!history.isFixed || verdict.isWorkaround}
+              showsSolution={!history.isFixed || verdict.stillFails}
             />
           ))}
           {commands.length > 0 && (

@@ -9,7 +9,8 @@ import { headerOf, isDiscovery } from '../../session/kubectl-bridge/external-cal
 import { resourceOf } from '../../trace/request-resource.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { isReadOnlyVerb } from '../state/command-label.ts';
-import { type RunCommand, shortKeyOf, type WritesByRoot } from './commands.ts';
+import { type Change, changesOf, type WritesByRoot } from './changes.ts';
+import type { RunCommand } from './commands.ts';
 
 /** Clients such as helm do not mark an invocation, so a pause separates their commands. */
 const PAUSE_IN_US = 2_000_000;
@@ -47,7 +48,11 @@ function invocationsOf(calls: readonly Call[]): readonly (readonly Call[])[] {
   return [...groups.values()];
 }
 
-function commandOf(calls: readonly Call[], responses: readonly ExternalResponse[], writes: WritesByRoot) {
+function commandOf(
+  calls: readonly Call[],
+  responses: readonly ExternalResponse[],
+  changes: readonly Change[],
+) {
   const asked = calls.filter(({ request }) => !isDiscovery(request));
   const main = asked.find(({ request }) => request.method !== 'GET') ?? asked[0];
   if (main === undefined) return [];
@@ -58,7 +63,6 @@ function commandOf(calls: readonly Call[], responses: readonly ExternalResponse[
   const [client = ''] = headerOf(main, 'user-agent').split('/');
   const program = headerOf(main, 'kubectl-command') || client.toLowerCase() || main.request.method;
   const verb = program.startsWith('kubectl ') ? program.slice('kubectl '.length) : '';
-  const [key] = calls.flatMap(({ note }) => writes.get(note.id) ?? []);
   const { note } = calls[0] ?? main;
   return {
     prompt: promptFor(note, `${program} (${main.request.method} ${main.request.uri.split('?')[0]})`),
@@ -74,7 +78,7 @@ function commandOf(calls: readonly Call[], responses: readonly ExternalResponse[
       .map((message) => JSON.stringify(message))
       .join('\n'),
     hasFailed: answer === null || (answer?.code ?? 0) >= 400,
-    changed: key === undefined ? '' : shortKeyOf(key),
+    changes,
     isExternal: true,
   };
 }
@@ -85,5 +89,8 @@ export function externalCommands(
   responses: readonly ExternalResponse[],
   writes: WritesByRoot,
 ): readonly RunCommand[] {
-  return invocationsOf(callsOf(trace, actions)).flatMap((calls) => commandOf(calls, responses, writes));
+  return invocationsOf(callsOf(trace, actions)).flatMap((calls) => {
+    const roots = calls.map(({ note }) => note.id);
+    return commandOf(calls, responses, changesOf(trace, roots, writes));
+  });
 }

@@ -1,22 +1,34 @@
 import type { Lab } from '../../../labs/format/lab.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import { CHANGE_VERBS, type Change } from './changes.ts';
 import type { JudgedCommand } from './outcomes.ts';
+
+const NAMES_SHOWN_MAX = 4;
 
 export interface Verdict {
   readonly lab: Lab;
-  /** Every problem looks fixed, but a check failed, as when a probe was deleted instead of repaired. */
-  readonly isWorkaround: boolean;
+  /** Every problem looks fixed, but a check failed. That can be a workaround, or a real fix and a broken guard. */
+  readonly stillFails: boolean;
+}
+
+/** The count comes before the names, because a card cuts off the end. */
+function changesText(t: Translate, changes: readonly Change[]): string {
+  const parts = CHANGE_VERBS.flatMap((verb) => {
+    const names = changes.filter((change) => change.verb === verb).map(({ name }) => name);
+    const shown = names.length > NAMES_SHOWN_MAX ? [...names.slice(0, NAMES_SHOWN_MAX), '…'] : names;
+    return names.length === 0 ? [] : t(`debrief.${verb}`, { n: names.length, names: shown.join(', ') });
+  });
+  return parts.join(' · ');
 }
 
 export function outcomeText(
   t: Translate,
-  { outcome, changed, label }: Pick<JudgedCommand, 'outcome' | 'changed' | 'label'>,
+  { outcome, changes }: Pick<JudgedCommand, 'outcome' | 'changes'>,
   verdict: Verdict,
 ): string {
-  if (outcome === 'changed')
-    return t(label.verb === 'delete' ? 'debrief.deleted' : 'debrief.changed', { object: changed });
+  if (outcome === 'changed') return changesText(t, changes);
   if (outcome !== 'fixed') return t(`debrief.${outcome}`);
   const completed = verdict.lab.problems.length > 1 ? 'debrief.completedStep' : 'debrief.completed';
-  if (verdict.lab.kind === 'build') return t(verdict.isWorkaround ? 'debrief.almost' : completed);
-  return t(verdict.isWorkaround ? 'debrief.workaround' : 'debrief.fixed');
+  if (verdict.lab.kind === 'build') return t(verdict.stillFails ? 'debrief.almost' : completed);
+  return t(verdict.stillFails ? 'debrief.cleared' : 'debrief.fixed');
 }

@@ -34,7 +34,7 @@ export interface Submission {
   readonly wouldPass: ((atUs: number) => Promise<boolean>) | undefined;
 }
 
-const isReadOnly = ({ label, changed }: RunCommand): boolean => changed === '' && label.isReadOnly;
+const isReadOnly = ({ label, changes }: RunCommand): boolean => changes.length === 0 && label.isReadOnly;
 
 function showsClue({ output, label, isExternal, hasFailed }: RunCommand, { clue }: LabProblem): boolean {
   if (clue === null) return false;
@@ -78,7 +78,7 @@ async function fixingCommand(
 }
 
 function plainOutcomeOf(command: RunCommand): Outcome {
-  if (command.changed !== '') return 'changed';
+  if (command.changes.length > 0) return 'changed';
   if (command.hasFailed) return 'failed';
   if (isReadOnly(command)) return 'read';
   const actsOutsideApi = /^(|exec|cp|debug|attach|port-forward|config .*)$/.test(command.label.verb);

@@ -6,7 +6,8 @@ import { diagnosisAt, loadDiagnosis } from '../../narration/diagnosis-at.ts';
 import { loadTrace } from '../../session/load-trace.ts';
 import type { Session } from '../../session/session.ts';
 import { rankChains, solutionLines } from '../hints/findings.ts';
-import { terminalCommands, rootOf, writesByRoot } from './commands.ts';
+import { rootOf, writesByRoot } from './changes.ts';
+import { terminalCommands } from './commands.ts';
 import type { DebriefFacts } from './outcomes.ts';
 
 /**
@@ -21,7 +22,7 @@ export async function plantingCommands(session: Session, lab: Lab): Promise<read
   const setup = terminalCommands(trace, SETUP_SESSION, { actions: [], endUs: lab.startUs, writes });
   const chains = diagnosisAt(trace, lab.startUs, state.epochSeconds)?.chains ?? [];
   const lastToWrite = (isWanted: (key: string) => boolean) =>
-    setup.findLast(({ prompt }) => writes.get(rootOf(trace, prompt.id))?.some(isWanted));
+    setup.findLast(({ prompt }) => writes.get(rootOf(trace, prompt.id))?.some(({ key }) => isWanted(key)));
   return lab.problems.flatMap((problem) => {
     const subject = rankChains(chains, problem)[0]?.rootCause.subject;
     const words = new Set(

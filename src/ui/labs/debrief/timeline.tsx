@@ -1,5 +1,5 @@
 /** The student's commands above one time axis, and the root causes below it. */
-import { failedChecksOf } from '../../../labs/attempt.ts';
+import { failedChecksOf, hasEarnedPoints } from '../../../labs/attempt.ts';
 import { measureText } from '../../diagram/measure-text.ts';
 import { ChartLabel } from '../../diagram/svg-text.tsx';
 import { useText } from '../../kit/i18n.ts';
@@ -120,6 +120,15 @@ function useFailedLabels(): string {
   return failed.map(({ label }) => label[locale]).join(' · ');
 }
 
+function useUnfinishedText(lab: Verdict['lab']): string {
+  const t = useText();
+  const grade = useTask()?.grade ?? null;
+  if (lab.kind !== 'build') return t('debrief.notFixed');
+  // With several steps, the points may be those of another one.
+  const isPartlyDone = lab.problems.length === 1 && hasEarnedPoints(lab, grade);
+  return t(isPartlyDone ? 'debrief.partlyDone' : 'debrief.notDone');
+}
+
 interface CauseProps {
   readonly history: ProblemHistory;
   readonly verdict: Verdict;
@@ -128,15 +137,16 @@ interface CauseProps {
 }
 
 /** After an early fix there is no room for the cause before it, so the cause is written after it. */
-function Cause({ history: { problem, isFixed }, verdict: { lab, isWorkaround }, share }: CauseProps) {
+function Cause({ history: { problem, isFixed }, verdict: { lab, stillFails }, share }: CauseProps) {
   const t = useText();
   const isBuild = lab.kind === 'build';
   const cause = problem.cause[t.locale] || lab.summary[t.locale] || lab.title[t.locale];
   const checks = useFailedLabels();
+  const unfinished = useUnfinishedText(lab);
   const isEarly = isFixed && share < 0.4;
   const repaired = problem.fix[t.locale] || t(isBuild ? 'debrief.done' : 'debrief.repaired');
-  const after = isWorkaround ? t('debrief.checksFail', { checks }) : repaired;
-  const [before, now] = [isBuild ? 'pending' : 'failed', isWorkaround ? 'warning' : 'ready'] as const;
+  const after = stillFails ? t('debrief.checksFail', { checks }) : repaired;
+  const [before, now] = [isBuild ? 'pending' : 'failed', stillFails ? 'warning' : 'ready'] as const;
   return (
     <div className={css.cause}>
       <p data-status={before} data-early={isEarly} style={{ flex: isFixed ? `0 0 ${100 * share}%` : 1 }}>
@@ -146,7 +156,7 @@ function Cause({ history: { problem, isFixed }, verdict: { lab, isWorkaround }, 
             <LabLine text={cause} />
           </span>
         )}
-        {!isFixed && <b>{t(isBuild ? 'debrief.notDone' : 'debrief.notFixed')}</b>}
+        {!isFixed && <b>{unfinished}</b>}
       </p>
       {isFixed && (
         <p data-status={now}>
