@@ -134,6 +134,9 @@ export interface CheckResult {
   readonly passedAtStart?: boolean;
 }
 
+/** The wait before final checks. It lets a rollout finish, and a container that is only briefly up crash again. */
+export const SETTLE_IN_US = 30_000_000;
+
 export interface CheckRequest {
   readonly checks: readonly LabCheck[];
   /** When the setup ended. */

@@ -1,6 +1,6 @@
 /** Evaluates a lab's checks. Each runs on a hidden branch of its own, so it disturbs neither the run nor another. */
 import type { Timeline, World } from '../../engine/world/world.ts';
-import type { CheckRequest, CheckResult, LabCheck } from '../../protocol/lab.ts';
+import { type CheckRequest, type CheckResult, type LabCheck, SETTLE_IN_US } from '../../protocol/lab.ts';
 import { GRADER_SESSION } from '../../protocol/terminal.ts';
 import { failedCommand } from './command-conditions.ts';
 import { type LabStart, testConditions } from './conditions.ts';
@@ -8,8 +8,6 @@ import { HiddenBranch } from './hidden-branch.ts';
 import type { Objects } from './object-conditions.ts';
 import { resultOf } from './verdict.ts';
 
-/** Lets a rollout finish, and a container that is only briefly up crash again. */
-const SETTLE_IN_US = 30_000_000;
 const RETRY_IN_US = 5_000_000;
 
 function testCheck(

@@ -17,7 +17,7 @@ import '../state/texts.ts';
 import { ErrorDialog } from './dialogs.tsx';
 import { LabsTopBar } from './labs-top-bar.tsx';
 import { OtherTab } from './other-tab.tsx';
-import { checksByCommand } from './passing-commands.ts';
+import { useChecksByCommand } from './passing-commands.ts';
 import css from './player.module.css';
 import { Results } from './results.tsx';
 import { RunStorage } from './run-storage.tsx';
@@ -80,7 +80,7 @@ function CurrentPage({ workspace }: Pick<LabsModeProps, 'workspace'>) {
 function MarkedCommands({ task, children }: { readonly task: LabTask; readonly children: ReactNode }) {
   const t = useText();
   const isBlind = useLabs(hidesChecks);
-  const marks = [...(isBlind ? [] : checksByCommand(task, task.lab.startUs))].map(
+  const marks = [...useChecksByCommand(task, !isBlind)].map(
     ([atUs, n]) => [atUs, t('lab.checks.more', { n })] as const,
   );
   return <CommandMarks value={new Map(marks)}>{children}</CommandMarks>;

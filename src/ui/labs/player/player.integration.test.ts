@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { type Attempt, recordOf } from '../../../labs/attempt.ts';
+import { recordOf } from '../../../labs/attempt.ts';
 import { splitLabFile } from '../../../labs/format/lab-file.ts';
 import { readLab } from '../../../labs/format/read-lab.ts';
 import type { Update } from '../../../protocol/update.ts';
 import { realEngine } from '../../session/testing/real-engine.ts';
 import { TraceWindow } from '../../trace/trace-window.ts';
 import { withoutSetup, withStudentJournals } from './hide-setup.ts';
-import { checksByCommand } from './passing-commands.ts';
+import { causeOfPassing } from './passing-commands.ts';
 
 const FILE = `setup:
   - kubectl create configmap app --from-literal=color=original-value
@@ -51,29 +51,30 @@ describe('hiding the setup', () => {
   });
 });
 
-describe('the command that made checks pass', () => {
-  const marksOf = (
-    lines: readonly string[],
-    passingSinceUs: Record<string, number> = { guard: 1, a: 9, b: 10 },
-  ) => {
+describe('the command that made a check pass', () => {
+  /** The lines are entered at 1, 2 and so on, and the check needs the one at `neededUs`. */
+  const causeOf = (lines: readonly string[], neededUs: number, sinceUs = 10) => {
     const actions = lines.map((line, i) => ({
       atUs: i + 1,
-      action: { kind: 'kubectl', session: 't1', line },
+      action: { kind: 'kubectl', session: 't1', line } as const,
     }));
-    const attempt = { actions } as unknown as Attempt;
-    return [...checksByCommand({ attempt, passingSinceUs }, 1)];
+    return causeOfPassing(actions, sinceUs, (atUs) => Promise.resolve(atUs >= neededUs));
   };
 
-  it('is the last change, not a later command that only reads', () => {
+  it('is a change, not a later command that only reads', async () => {
     const reads = ['kubectl -n a get pods | grep web', 'kubectl rollout status deploy/web', 'ls'];
-    expect(marksOf(['kubectl label pod a b=c', 'kubectl edit svc web', ...reads])).toEqual([[2, 2]]);
+    expect(await causeOf(['kubectl label pod a b=c', 'kubectl edit svc web', ...reads], 2)).toBe(2);
   });
 
-  it('can have been entered at the instant of the check', () => {
-    expect(marksOf(['kubectl label pod a b=c', 'kubectl edit svc web'], { a: 2 })).toEqual([[2, 1]]);
+  it('is not a later change that the check does not need', async () => {
+    expect(await causeOf(['kubectl run cache --image=redis', 'kubectl create ns web'], 1)).toBe(1);
   });
 
-  it('can be a pipeline that starts with a read', () => {
-    expect(marksOf(['kubectl get svc web -o yaml | kubectl replace -f -'])).toEqual([[1, 2]]);
+  it('can have been entered at the instant of the check', async () => {
+    expect(await causeOf(['kubectl label pod a b=c', 'kubectl edit svc web'], 2, 2)).toBe(2);
+  });
+
+  it('can be a pipeline that starts with a read', async () => {
+    expect(await causeOf(['kubectl get svc web -o yaml | kubectl replace -f -'], 1)).toBe(1);
   });
 });
