@@ -44,6 +44,8 @@ export interface OpenFile {
   /** As it was last read or saved. */
   readonly text: string;
   readonly isNew: boolean;
+  /** It is the temporary file of `kubectl edit`, which reads it only after the editor has closed. */
+  readonly appliesOnClose?: true;
   /** Where the cursor starts, as in `vi +12 pod.yaml`. */
   readonly line: number;
   readonly openedAtUs: number;

@@ -34,7 +34,11 @@ test('kubectl edit reopens a refused file without a draft, and keys after :wq re
   await runInTerminal(page, 'k create configmap notes --from-literal=a=b');
   await typeLine(page, 'KUBE_EDITOR=vi kubectl edit configmap notes');
   await expect(editor).toBeFocused();
-  await page.keyboard.type(':%s/^data:/dta:/\n:wq\n');
+  await page.keyboard.type(':%s/^data:/dta:/\n:w\n');
+  await expect(page.locator('[data-file-editor]')).toContainText(
+    /Not applied yet.*when you close the editor/s,
+  );
+  await page.keyboard.type(':q\n');
   await page.eventually(() => editorText(editor)).toContain('was not valid');
   await expect(page.getByText('You have unsaved text for this file')).toBeHidden();
   await page.keyboard.type(':%s/^dta:/data:/\n:%s/a: b/a: c/\n:wq\necho typed-$((1+1))\n');

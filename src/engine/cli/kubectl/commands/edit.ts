@@ -46,6 +46,7 @@ function* openEditor(shell: Shell, path: string, initial: string, round: number)
   const code = yield* editFile(name, [path], reopened, {
     host: shell.machine,
     cwd: shell.cwd,
+    appliesOnClose: true,
     read: (other) => ({ text: other === path ? text : undefined }),
     *write(other, written) {
       if (other !== path) return yield* writeLocalFiles([{ path: other, text: written }]);

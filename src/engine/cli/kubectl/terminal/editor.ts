@@ -12,7 +12,7 @@ export const EDITORS: ReadonlySet<string> = new Set(['vi', 'vim', 'nano']);
 export type FileRead = { readonly text: string | undefined } | { readonly error: string };
 
 /** The files of a machine or a container. Paths are absolute. */
-export interface FileAccess {
+export interface FileAccess extends Pick<OpenFile, 'appliesOnClose'> {
   readonly host: string;
   readonly cwd: string;
   read(path: string): Step<FileRead> | FileRead;
@@ -79,6 +79,7 @@ export function* editFile(name: string, words: readonly string[], shell: Shell, 
     path,
     text: found.text ?? '',
     isNew: found.text === undefined,
+    ...(access.appliesOnClose && { appliesOnClose: true }),
     line: Math.max(1, Math.min(Number(position ?? 1), 2 ** 30)),
     openedAtUs: shell.startedAtUs,
     saves: 0,

@@ -138,11 +138,14 @@ export function FileEditor({ terminal, file, keysFor = nanoKeys }: FileEditorPro
 function statusCodeOf(state: BufferState) {
   if (state.isSaving) return 'terminal.editor.saving';
   if (isModified(state)) return 'terminal.editor.modified';
-  return state.file.isNew ? 'terminal.editor.new' : 'terminal.editor.saved';
+  const { appliesOnClose, saves, isNew } = state.file;
+  if (appliesOnClose) return saves > 0 ? 'terminal.editor.notApplied' : 'terminal.editor.unchanged';
+  return isNew ? 'terminal.editor.new' : 'terminal.editor.saved';
 }
 
 function noticeOf({ notice, file, olderDraft, isSaving }: BufferState, t: Translate): string | null {
   if (notice !== null) return t(`terminal.editor.${notice}`);
   if (file.error !== '' && !isSaving) return t('terminal.editor.failed', { error: file.error });
-  return olderDraft === null ? null : t('terminal.editor.olderDraft');
+  if (olderDraft !== null) return t('terminal.editor.olderDraft');
+  return file.appliesOnClose && file.saves > 0 ? t('terminal.editor.appliesOnClose') : null;
 }
