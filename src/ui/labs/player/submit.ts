@@ -7,7 +7,14 @@ import type { Session } from '../../session/session.ts';
 import { recordGrade } from '../progress/store.ts';
 import { type ConnectEngine, checkByReplay, checkLab } from '../state/check-lab.ts';
 import { isSingleLab } from '../state/run.ts';
-import { currentTask, type LabsState, type LabTask, labsStore, updateTask } from '../state/store.ts';
+import {
+  currentTask,
+  type LabsState,
+  type LabTask,
+  labsStore,
+  updateAttempt,
+  updateTask,
+} from '../state/store.ts';
 import { recordAttempt } from './follow-task.ts';
 import { catchUpWithClock } from './time-spent.ts';
 
@@ -81,12 +88,24 @@ export function submitTask(connect: ConnectEngine, { givesUp = false } = {}): Pr
   });
 }
 
+/** Time can run out while the student types in the Editor. The attempt ends at once, so it cannot wait for the save. */
+function keepTypedFiles(session: Session, lab: Lab): void {
+  const edits = fileEditsOf(session);
+  const action = edits.saveAction;
+  if (action === undefined) return;
+  updateAttempt(lab, ({ actions, endUs }) => ({ actions: [...actions, { atUs: endUs, action }] }));
+  void edits.save();
+}
+
 /** Ends all open tasks at once. `gradeEndedTasks` then grades them. */
 export function finishRun(): void {
   const state = labsStore.getState();
   const lab = currentTask(state)?.lab;
   if (state.run === null) return;
-  if (state.session !== null && lab !== undefined) recordAttempt(state.session, lab);
+  if (state.session !== null && lab !== undefined) {
+    recordAttempt(state.session, lab);
+    keepTypedFiles(state.session, lab);
+  }
   catchUpWithClock();
   state.session?.playhead.pause();
   const tasks = labsStore
