@@ -61,7 +61,15 @@ test('a lab is found, solved with a hint, debriefed and recorded', async () => {
   const hints = page.getByRole('region', { name: 'Hints' });
   await expect(hints).toContainText('Follow the request');
   await expect(hints.locator('li[data-focus-ring]')).toBeFocused();
+  await button(page, 'Submit task').click();
+  await expect(button(page, 'Expand the hints')).toBeVisible();
+  await expect(page.getByText('Follow the request')).toBeHidden();
   await solveLab(page);
+  await button(page, /^Replay: /)
+    .last()
+    .click();
+  await button(page, 'Back to the terminal').click();
+  await expect(page.getByRole('textbox', { name: 'Type a kubectl command.' })).toBeFocused();
   await button(page, 'Submit task').click();
   const debrief = page.getByRole('region', { name: 'Debrief' });
   await expect(debrief).toContainText(/Showed the cause.*Fixed it/);
@@ -154,6 +162,10 @@ test('an exam hides the scene, keeps its clock over a reload, and is submitted a
   await page.reload();
   await expect(page.getByRole('timer')).toHaveText(/^1\d:/);
   await expect(button(page, /^Task 2/)).toHaveAttribute('aria-current', 'step');
+  await button(page, 'More actions').click();
+  await page.getByRole('menuitem', { name: 'Submit all tasks' }).click();
+  await expect(page.getByRole('dialog')).toContainText('You cannot change them afterwards.');
+  await page.keyboard.press('Escape');
   browser.clock.jump(20 * MINUTE_IN_MS);
   await expect(page.getByText('100 of 300 points')).toBeVisible();
 });
@@ -312,4 +324,21 @@ test('an exam that is submitted in a second tab stays submitted', async () => {
   await expect(verdictOf(first)).toContainText('Passed');
   await expect(terminalOf(first)).toContainText('configmap/first created');
   await expect(terminalOf(first)).toContainText('configmap/answer created');
+});
+
+test('ending an exam grades the text in the Editor, and half of a task is partly done', async () => {
+  const file = [
+    'kind: build\nchecks:\n  made: { expect: { object: namespaces/demo } }',
+    '  typed: { expect: { run: "grep -rs from-the-editor /root" } }\nsolutions: [ls]',
+    '--- en\n# Two parts\n## task\nDo both.\n## check.made\nMade\n## check.typed\nTyped\n',
+  ];
+  const { source } = splitLabFile('parts.lab', file.join('\n'));
+  const labs = [{ id: source.id, seed: 1, source }];
+  const page = await openRun(new TestBrowser(), { title: 'Exam', mode: 'exam', limitInSeconds: 600, labs });
+  await page.getByRole('tab', { name: 'Editor' }).click();
+  await page.locator('[role="tabpanel"]:not(:has(.xterm)) .cm-content').focus();
+  await page.keyboard.type('# from-the-editor');
+  page.profile.clock.jump(10 * MINUTE_IN_MS);
+  await expect(verdictOf(page)).toContainText('50 of 100 points');
+  await expect(page.getByRole('region', { name: 'Debrief' })).toContainText('Partly done');
 });

@@ -1,10 +1,10 @@
 /** The three hints of a task. An opened hint follows the cluster: it is always about the first unsolved problem. */
 import './texts.ts';
-import { Lightbulb, Lock } from 'lucide-react';
+import { ChevronDown, ChevronUp, Lightbulb, Lock } from 'lucide-react';
 import { type MouseEvent, useEffect, useRef, useState } from 'react';
 import { HINT_COSTS } from '../../../labs/attempt.ts';
 import type { Lab, LabProblem } from '../../../labs/format/lab.ts';
-import { Button } from '../../kit/button.tsx';
+import { Button, IconButton } from '../../kit/button.tsx';
 import { focusRegion } from '../../kit/focus-region.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
@@ -35,7 +35,7 @@ function useOpenProblem(lab: Lab, live: LabTask['live'], isNeeded: boolean): Lab
 
 export function Hints({ task }: { readonly task: LabTask }) {
   const t = useText();
-  const { lab, live, attempt } = task;
+  const { lab, live, attempt, grade } = task;
   const { hints: opened, isSubmitted } = attempt;
   const isActive = opened > 0 && !isSubmitted;
   const hasSeveral = lab.problems.length > 1;
@@ -43,11 +43,15 @@ export function Hints({ task }: { readonly task: LabTask }) {
   // The checks of Submit can fail while nothing is left to see, so the hints never go blank.
   const problem = open ?? lab.problems.at(-1);
   const chains = rankChains(useDiagnosis(isActive), problem);
+  // After each Submit, the failed checks get the room.
+  const [choice, setChoice] = useState({ grade, isFolded: false });
+  const isFolded = isActive && (choice.grade !== grade || choice.isFolded);
   const list = useRef<HTMLOListElement>(null);
   const reveal = ({ detail: clicks }: MouseEvent) => {
     // The next hint's button may move under the pointer, and a double click must not pay for that one too.
     if (clicks > 1) return;
     openHint();
+    setChoice({ grade, isFolded: false });
     // The button disappears, so the focus moves to the hint.
     requestAnimationFrame(() => {
       const item = list.current?.querySelectorAll<HTMLElement>(':scope > li')[opened];
@@ -65,13 +69,21 @@ export function Hints({ task }: { readonly task: LabTask }) {
       <header>
         <h3 id="lab-hints">{t('hints.title')}</h3>
         <p>{t('hints.used', { n: opened, total: HINT_COSTS.length })}</p>
+        {isActive && (
+          <IconButton
+            icon={isFolded ? ChevronUp : ChevronDown}
+            label={t(isFolded ? 'hints.expand' : 'hints.collapse')}
+            aria-expanded={!isFolded}
+            onClick={() => setChoice({ grade, isFolded: !isFolded })}
+          />
+        )}
       </header>
-      {isActive && hasSeveral && (
+      {isActive && hasSeveral && !isFolded && (
         <p className={css.note}>
           {t(`hints.${open ? 'several' : 'allFixed'}${lab.kind === 'build' ? '.build' : ''}`)}
         </p>
       )}
-      <ol ref={list}>
+      <ol ref={list} hidden={isFolded}>
         {HINT_NAMES.map((name, i) => {
           const cost = t('hints.cost', { n: HINT_COSTS[i] ?? 0 });
           const Icon = i < opened ? Lightbulb : Lock;

@@ -1,4 +1,5 @@
 import { FlaskConical } from 'lucide-react';
+import { useEffect, useRef } from 'react';
 import { pointsByCheck } from '../../../labs/attempt.ts';
 import { describeObservation } from '../../../labs/observations/describe.ts';
 import { useText } from '../../kit/i18n.ts';
@@ -25,9 +26,22 @@ const GLYPHS: Readonly<Partial<Record<CheckState, GlyphStatus>>> = {
 const isExplained = ({ result }: CheckRow, { grade }: LabTask): boolean =>
   grade !== null && result?.failure !== undefined;
 
+/** Scrolls to the first failed check after a Submit that leaves the task open. */
+function useScrollToFailure({ grade, attempt: { isSubmitted } }: LabTask) {
+  const list = useRef<HTMLUListElement>(null);
+  const shown = useRef(grade);
+  useEffect(() => {
+    if (grade === shown.current || isSubmitted) return;
+    shown.current = grade;
+    list.current?.querySelector('[data-failing="true"]')?.scrollIntoView({ block: 'start' });
+  }, [grade, isSubmitted]);
+  return list;
+}
+
 export function CheckList({ task }: { readonly task: LabTask }) {
   const t = useText();
   const rows = checkRowsOf(task);
+  const list = useScrollToFailure(task);
   const { isSubmitted } = task.attempt;
   const counted = rows.filter(({ check }) => isSubmitted || check.experiment.length === 0);
   const n = counted.filter(({ result }) => result?.passed).length;
@@ -44,11 +58,16 @@ export function CheckList({ task }: { readonly task: LabTask }) {
           )}
         </p>
       </header>
-      <ul>
+      <ul ref={list}>
         {rows.map((row) => {
           const glyph = GLYPHS[row.state];
           return (
-            <li key={row.check.id} data-check={row.check.id} data-state={row.state}>
+            <li
+              key={row.check.id}
+              data-check={row.check.id}
+              data-state={row.state}
+              data-failing={row.result?.passed === false}
+            >
               {glyph === undefined ? (
                 <FlaskConical size={16} strokeWidth={1.75} aria-hidden />
               ) : (

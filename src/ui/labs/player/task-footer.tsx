@@ -1,5 +1,5 @@
 /** The score, Submit, and the ways to move on. */
-import { Ellipsis, Eye, Flag, RotateCcw, Shuffle } from 'lucide-react';
+import { Ellipsis, Eye, Flag, RotateCcw, Shuffle, SquareTerminal } from 'lucide-react';
 import { useState } from 'react';
 import { FULL_SCORE, type Grade, hintCost } from '../../../labs/attempt.ts';
 import { describeObservation } from '../../../labs/observations/describe.ts';
@@ -10,6 +10,7 @@ import { useText } from '../../kit/i18n.ts';
 import { Menu, type MenuEntry } from '../../kit/menu.tsx';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
+import { unfoldTerminal } from '../../session/open-terminal.ts';
 import type { Session } from '../../session/session.ts';
 import { openLabsPage, restartTask, showTask, startLab } from '../state/actions.ts';
 import { useConnectEngine } from '../state/check-lab.ts';
@@ -41,6 +42,7 @@ export function TaskFooter({ task }: Pick<FooterProps, 'task'>) {
           task.grade !== null && !isSubmitting && <FailedSubmit task={task} grade={task.grade} />
         )}
       </div>
+      {!task.attempt.isSubmitted && <BackToTerminal />}
       {task.attempt.isSubmitted ? (
         <EndedActions task={task} run={run} />
       ) : run.mockExam !== undefined ? (
@@ -49,6 +51,18 @@ export function TaskFooter({ task }: Pick<FooterProps, 'task'>) {
         <OpenActions task={task} run={run} />
       )}
     </footer>
+  );
+}
+
+/** A replay covers the terminal, and its picture needs the whole workspace. */
+function BackToTerminal() {
+  const t = useText();
+  const session = useSession();
+  if (useSessionState((state) => state.replay === null)) return null;
+  return (
+    <Button icon={SquareTerminal} className={css.backToTerminal} onClick={() => unfoldTerminal(session)}>
+      {t('lab.backToTerminal')}
+    </Button>
   );
 }
 
