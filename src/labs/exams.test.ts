@@ -12,6 +12,7 @@ import {
   mockExamId,
   parseMockExam,
   passesExam,
+  PRACTICE_LABS,
   practiceLabFor,
 } from './exams.ts';
 import type { Lab, LabSource } from './format/lab.ts';
@@ -109,6 +110,12 @@ test('of the labs with that competency, the one most like the task is practiced'
   const cards = [{ competencies: [components, crds] }, { competencies: [components] }];
   expect(practiceLabFor({ competencies: [components] }, 'cka', cards)).toBe(cards[1]);
   expect(practiceLabFor({ competencies: [components, crds] }, 'cka', cards.toReversed())).toBe(cards[0]);
+});
+
+test('the task about taints is practiced with a lab about taints', () => {
+  const task = TASKS.find(({ id }) => id === 'task-dedicated-node') as Lab;
+  expect(practiceLabFor(task, 'cka', labCards)?.id).toBe('pods-pending');
+  expect(examTaskIds).toEqual(expect.arrayContaining([...PRACTICE_LABS.keys()]));
 });
 
 test('a lab belongs to the domain of its first competency in each exam', () => {

@@ -89,15 +89,41 @@ export function examResultOf(exam: Exam, tasks: readonly ScoredTask[]): ExamResu
   return { percent: meanOf(tasks), domains };
 }
 
+/** Labs by task, where a competency is too broad to find the lab on the same subject. */
+export const PRACTICE_LABS: ReadonlyMap<string, string> = new Map([
+  ['task-agent-everywhere', 'daemonset-missing-node'],
+  ['task-api-refused', 'api-server-down'],
+  ['task-blue-green', 'canary-release'],
+  ['task-canary-share', 'canary-release'],
+  ['task-certificate-expiry', 'renew-certificates'],
+  ['task-crash-reason', 'crash-loop'],
+  ['task-dedicated-node', 'pods-pending'],
+  ['task-default-limits', 'resource-hog'],
+  ['task-external-name', 'cross-namespace-call'],
+  ['task-load-balancer', 'load-balancer-service'],
+  ['task-node-maintenance', 'spread-and-drain'],
+  ['task-nothing-scheduled', 'pods-never-scheduled'],
+  ['task-one-per-node', 'spread-and-drain'],
+  ['task-pipeline-access', 'service-account-rbac'],
+  ['task-pod-to-deployment', 'first-deployment'],
+  ['task-requests-too-large', 'pods-pending'],
+  ['task-restarting-app', 'containers-restart'],
+  ['task-upgrade-control-plane', 'upgrade-cluster'],
+]);
+
+type Subject = Pick<LabCard, 'competencies'> & Partial<Pick<LabCard, 'id'>>;
+
 /**
- * The lab to practice a task with: it shares the task's main competency in this exam, or else its domain.
+ * The lab to practice a task with. Unless the table names it, it shares the task's main competency in this exam, or else its domain.
  * Among those, it is the one whose competencies are most like the task's.
  */
-export function practiceLabFor<Card extends Pick<LabCard, 'competencies'>>(
-  task: Pick<LabCard, 'competencies'>,
+export function practiceLabFor<Card extends Subject>(
+  task: Subject,
   exam: Exam,
   cards: readonly Card[],
 ): Card | undefined {
+  const named = PRACTICE_LABS.get(task.id ?? '');
+  if (named !== undefined) return cards.find(({ id }) => id === named);
   const mainOf = ({ competencies }: typeof task) =>
     competencies.find((id) => id.startsWith(`${exam}/`)) ?? '';
   const likenessOf = ({ competencies }: Card) =>
