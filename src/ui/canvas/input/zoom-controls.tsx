@@ -79,7 +79,7 @@ export function ZoomControls({ isRow, following, isMoved, canPutBack }: ZoomCont
       {inOrder(groups)}
     </div>
   );
-  return toolbar ? createPortal(controls, toolbar) : controls;
+  return toolbar ? createPortal(controls, toolbar) : <div className={css.area}>{controls}</div>;
 }
 
 interface ControlProps {
