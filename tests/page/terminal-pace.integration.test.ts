@@ -30,3 +30,22 @@ test('a paused command is skipped, the queued one follows, and the first is repl
   await expect(command).toHaveCount(0);
   await expect(terminal).toContainText('$ kubectl get configmap a -o name');
 });
+
+test('Up and Down keep the line that is being typed', async () => {
+  const page = await openPaused();
+  await typeLine(page, 'echo one');
+  await page.keyboard.type('echo half');
+  for (const key of ['ArrowDown', 'ArrowUp', 'ArrowDown']) await page.keyboard.press(key);
+  await expect(terminalOf(page)).toContainText('$ echo half');
+});
+
+test('a reload asks about queued commands while the terminal is folded', async () => {
+  const page = await openPaused();
+  const warnsOfReload = () =>
+    !page.window.dispatchEvent(new page.window.Event('beforeunload', { cancelable: true }));
+  await typeLine(page, 'sleep 600');
+  expect(warnsOfReload()).toBe(false);
+  await typeLine(page, 'echo one');
+  await page.getByRole('button', { name: 'Fold' }).click();
+  expect(warnsOfReload()).toBe(true);
+});

@@ -4,6 +4,7 @@ import { sanitizeTerminalText } from '../../../base/encoding/terminal-text.ts';
 import { normalizeCommand } from '../../../base/encoding/user-text.ts';
 import { isYesOrNo } from '../../../protocol/terminal.ts';
 import { translatorFor } from '../../kit/i18n.ts';
+import { setLeaveWarning } from '../../kit/use-leave-warning.ts';
 import { discardedInputBanner } from '../../session/banners.ts';
 import { fileEditsOf } from '../../session/file-edits.ts';
 import { startsChapters } from '../../session/gesture.ts';
@@ -73,6 +74,8 @@ export class TerminalInput {
   /** A command that the trace does not show yet. */
   private sent: { isSaved: boolean } | null = null;
   private lastQuery = '';
+  /** What was being typed before the history replaced it. Down returns to it, as in bash. */
+  private unsent = '';
 
   constructor(session: Session, id: string) {
     this.session = session;
@@ -87,6 +90,9 @@ export class TerminalInput {
       if (this.state.queue.length > 0) queueMicrotask(() => this.runQueue());
       if (this.state.heldKeys !== null) queueMicrotask(() => this.releaseKeys());
     });
+    // A lab's session may be closed with a queue, so only its terminal view warns.
+    if (session === session.page)
+      this.store.subscribe(({ queue }) => setLeaveWarning(this, queue.length > 0));
     session.store.subscribe((state, before) => {
       if (state.world !== before.world) this.set({ queue: [], heldKeys: null });
     });
@@ -223,6 +229,7 @@ export class TerminalInput {
     const next = continueSearch(search, data, history, this.lastQuery);
     if (next === null) {
       this.lastQuery = search.query;
+      this.unsent = search.original;
       this.set({ search: null, recall: history.length - search.index });
       if (data === '\x07') this.write(search.original);
       return ['\x07', '\x1b', '\n', '\t'].includes(data);
@@ -427,8 +434,10 @@ export class TerminalInput {
 
   private recall(step: 1 | -1): void {
     const history = this.history();
-    const recall = Math.max(0, Math.min(history.length, this.state.recall + step));
-    this.write(history[history.length - recall] ?? '');
+    const { earlierLines, line, recall: before } = this.state;
+    const recall = Math.max(0, Math.min(history.length, before + step));
+    if (before === 0) this.unsent = [...earlierLines, line.text].join('\n');
+    this.write(history[history.length - recall] ?? this.unsent);
     this.set({ recall });
   }
 
