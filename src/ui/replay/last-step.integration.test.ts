@@ -97,3 +97,13 @@ test.each(CASES)('the last step of %s draws its cause', (lines, caption, picture
     expect.soft(textsOf(drawingFrameOf(draw, AREAS.wide, true)).join(' ')).toMatch(picture);
   }
 });
+
+test('a picture that has no room on a low canvas is drawn larger, for the camera to zoom out', () => {
+  const action = perform(harness, 'kubectl create deployment low --image=nginx:1.27');
+  const { draw } = actionStory(harness.trace, action, translatorFor('en')).at(-1) as DrawnStep;
+  for (const width of [320, 500, 630, 800, 1200])
+    for (const height of [120, 200, 330])
+      expect
+        .soft(textsOf(drawingFrameOf(draw, { width, height }, true)), `${width}×${height}`)
+        .not.toEqual([]);
+});

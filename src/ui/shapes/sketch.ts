@@ -9,6 +9,8 @@ import { LINE, type Scale } from './basics.ts';
 import { trailLabel } from './trail-label.ts';
 
 export const FORM_ID = 'form';
+/** An empty box that is too wide, with which a drawing asks for a smaller scale. */
+export const OVERFLOW_ID = 'overflow';
 
 /** The share of a box's width and height that lies left of and above a point. */
 export type Anchor = readonly [x: number, y: number];

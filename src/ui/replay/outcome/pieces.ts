@@ -31,7 +31,7 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
-import type { Sketch } from '../../shapes/sketch.ts';
+import { OVERFLOW_ID, type Sketch } from '../../shapes/sketch.ts';
 import { panelPaint } from '../../shapes/things/panel.ts';
 import { blockLook, podId, type PodLook, podTarget } from '../../shapes/things/pod.ts';
 import { spanOf } from '../../shapes/timing.ts';
@@ -341,5 +341,5 @@ export function verdictBox(outcome: Conclusion, width: number, { scale, isNarrow
 
 /** Makes this scale fail, so that the next one is tried. */
 export function overflow(sketch: Sketch): void {
-  sketch.fill(row({ id: 'overflow', width: sketch.area.width + 1 }));
+  sketch.fill(row({ id: OVERFLOW_ID, width: sketch.area.width + 1 }));
 }

@@ -8,9 +8,10 @@ import {
   type Rect,
   rect,
   rightOf,
+  scaled,
 } from '../../../diagram/geometry.ts';
 import type { ClusterPose } from '../../../shapes/poses/cluster-pose.ts';
-import { type Drawing, FORM_ID, type FormView, Sketch } from '../../../shapes/sketch.ts';
+import { type Drawing, FORM_ID, type FormView, OVERFLOW_ID, Sketch } from '../../../shapes/sketch.ts';
 import { LARGE, MEDIUM, type Scale, SMALL } from '../../../shapes/basics.ts';
 import { type Canvas, MARGIN } from '../../canvas-size.ts';
 import { arrangementOf, BUTTONS_WIDTH, type Placed } from './cluster-places.ts';
@@ -32,6 +33,7 @@ const WIDE_FROM = 1000;
 const MAP_CORNER_SHARE = 0.121;
 const LOCATOR_MARGIN = 4;
 const NARROW_BELOW = 640;
+const ENLARGEMENTS = [1.2, 1.5, 2, 3, 5];
 
 const reachOf = ({ items, labels, area }: Sketch) =>
   boundsOf([area, ...[...items, ...labels].map((item) => item.rect)]);
@@ -50,8 +52,11 @@ function fits(sketch: Sketch): boolean {
   );
 }
 
+/** A drawing that declines its area draws only its overflow. */
+const isDeclined = ({ items }: Sketch): boolean => items.length === 1 && items[0]?.id === OVERFLOW_ID;
+
 /** A picture that is too wide at every scale is stacked as on a phone, unless the canvas is wide. */
-function fittedSketch(draw: Drawing, area: Rect, canvas: Canvas, isWhole = false): Sketch {
+function bestSketch(draw: Drawing, area: Rect, canvas: Canvas, isWhole: boolean): Sketch {
   const { width: canvasWidth, panel } = canvas;
   let smallest: Sketch | undefined;
   let last: Sketch | undefined;
@@ -68,8 +73,18 @@ function fittedSketch(draw: Drawing, area: Rect, canvas: Canvas, isWhole = false
       if (scale === SCALES.at(-1) && sketch.items.length > 1) smallest ??= sketch;
       last = sketch;
     }
-  // A drawing that declines a form has drawn only its overflow.
   return (smallest ?? last) as Sketch;
+}
+
+/** A drawing that declines the canvas gets a larger one, and the camera zooms out to show it. */
+function fittedSketch(draw: Drawing, area: Rect, canvas: Canvas, isWhole: boolean): Sketch {
+  let sketch = bestSketch(draw, area, canvas, isWhole);
+  for (const factor of ENLARGEMENTS) {
+    if (!isDeclined(sketch)) break;
+    const larger = { ...canvas, width: canvas.width * factor };
+    sketch = bestSketch(draw, scaled(area, factor), larger, isWhole);
+  }
+  return sketch;
 }
 
 /** A drawing that has the canvas to itself. */
@@ -135,7 +150,7 @@ export function placeForm(pose: ClusterPose, form: FormView, canvas: Canvas): Pl
   const placed = placedOf(pose, form, canvas, sketch);
   if (!sketch.isPlayed || !form.isOfStep) return placed;
   const playedTo = (progress: number): Frame => {
-    const moving = new Sketch(area, sketch.scale, sketch.isNarrow, progress);
+    const moving = new Sketch(sketch.area, sketch.scale, sketch.isNarrow, progress);
     form.draw(moving);
     return { ...placedOf(pose, form, canvas, moving), size: placed.size };
   };
