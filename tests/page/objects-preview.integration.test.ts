@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { viewOf } from '../../src/ui/session/canvas.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { leaveChapter } from './support/controls.ts';
+import { editorText } from './support/editor.ts';
 import { openPaused } from './support/paused.ts';
 import { runInTerminal } from './support/terminal.ts';
 import { advanceBy } from './support/time.ts';
@@ -81,5 +82,17 @@ test('the preview gives the canvas back, and leaves it to a user who wants the c
   await textOf(page).fill(DEPLOYMENT.replace('replicas: 2', 'replicas: 3'));
   expect(view()).toBe('cluster');
   await showView(page, 'Objects');
+  await expect(previewOf(page)).toContainText('1 change is not applied yet.');
+});
+
+test('kubectl edit of an applied object previews no change until there is one', async () => {
+  const page = await openPaused();
+  await runInTerminal(page, 'k create cm notes --from-literal=a=b --dry-run=client -o yaml | k apply -f -');
+  await showView(page, 'Objects');
+  await runInTerminal(page, 'kubectl edit cm notes');
+  await expect(editorOf(page)).toContainText('configmaps/notes is unchanged.');
+  await page.wait(1000);
+  await expect(previewOf(page)).toBeHidden();
+  await textOf(page).fill((await editorText(textOf(page))).replace('data:\n  a: b\n', ''));
   await expect(previewOf(page)).toContainText('1 change is not applied yet.');
 });

@@ -54,10 +54,18 @@ function isContainedIn(part: unknown, whole: unknown): boolean {
   );
 }
 
+/** Without what the cluster writes by itself. */
+function editable(object: KubeObject): object {
+  const { managedFields: _, resourceVersion: __, generation: ___, ...metadata } = object.metadata;
+  return comparable({ ...object, metadata, status: {} });
+}
+
 /** Compares with the manifest that was last applied, so a later `kubectl scale` does not bring the preview back. */
 function changeOf({ key, written }: DraftObject, cluster: ObjectIndex): Change {
   const live = cluster.get(key);
   if (live === undefined) return 'new';
+  // `kubectl edit` and `get -o yaml` write the stored object, with all its defaults.
+  if (jsonEqual(editable(written), editable(live))) return 'applied';
   const last = lastAppliedOf(live);
   const isSame =
     last === null ? isContainedIn(comparable(written), live) : jsonEqual(last, comparable(written));
