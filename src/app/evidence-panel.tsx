@@ -52,16 +52,16 @@ function useCloseWithStep(): void {
 }
 
 /** A click in the picture moves the focus into the panel, and closing the panel gives it back. */
-function useFocus(panel: RefObject<HTMLElement | null>): void {
+function useFocus(panel: RefObject<HTMLElement | null>, showsSender: boolean): void {
   const clicked = useSessionState(({ selection }) => clickedCitationOf(selection));
   const opener = useRef<Element | null>(null);
   useLayoutEffect(() => {
     const { activeElement } = document;
     if (!panel.current?.contains(activeElement)) opener.current = activeElement;
     // In the meantime, the user may have begun to type elsewhere.
-    if (clicked !== undefined && activeElement?.closest('input, textarea') == null)
+    if ((clicked !== undefined || showsSender) && activeElement?.closest('input, textarea') == null)
       focusRegion(panel.current);
-  }, [panel, clicked]);
+  }, [panel, clicked, showsSender]);
   useLayoutEffect(() => {
     const element = panel.current;
     return () => {
@@ -108,7 +108,7 @@ export function EvidencePanel({ isReadOnly = false }: { readonly isReadOnly?: bo
   const canBreak = useSessionState(hasFaultButtons) && !isReadOnly;
   const isTerminalAside = useSessionState((state) => state.isTerminalAside);
   useCloseWithStep();
-  useFocus(panel);
+  useFocus(panel, showsSender);
   // Left to itself, React keeps a fallback on screen for at least 300 ms.
   const [, renderAgain] = useReducer((count: number) => count + 1, 0);
   useEffect(() => void preloadView(Inspector).then(renderAgain, () => undefined), []);

@@ -114,8 +114,11 @@ test('the Objects view draws an app, explains a broken selector and rewinds', as
   await expect(card(/^ReplicaSet shop-/)).toHaveAttribute('aria-pressed', 'true');
   await page.keyboard.press('Shift+Enter');
   await inspectorOf(page).getByRole('button', { name: 'Close' }).click();
-  await card(/^3 Pods, Running/).click();
+  await card(/^ReplicaSet shop-/).press('ArrowRight');
+  await expect(card(/^3 Pods, Running/)).toBeFocused();
+  await page.keyboard.press('Enter');
   await expect(card(/^Pod shop-/)).toHaveCount(3);
+  await expect(page.getByRole('application', { name: 'Graph of the API objects' })).toBeFocused();
 
   await page.getByRole('button', { name: /Live$/ }).click();
   await runInTerminal(page, `kubectl patch service shop -p '{"spec":{"selector":{"app":"shpo"}}}'`);

@@ -6,7 +6,7 @@ import type { TestPage } from './driver/test-page.ts';
 import { builtInLesson, openLessonFromPalette, stepLessonTo } from './support/lessons.ts';
 import { openPaused } from './support/paused.ts';
 import { buttonOf } from './support/regions.ts';
-import { runInTerminal } from './support/terminal.ts';
+import { runInTerminal, typeLine } from './support/terminal.ts';
 
 const LAPTOP = { width: 1280, height: 720, media: ['prefers-reduced-motion: reduce'] };
 const LESSON = builtInLesson('which-pods-are-mine');
@@ -79,4 +79,29 @@ test.each(['Browser', 'Events'])('the palette’s %s takes the focus to its pane
   await page.getByRole('combobox').fill(name);
   await page.getByRole('option', { name, exact: true }).first().click();
   await expect(page.getByRole('tabpanel', { name })).toBeFocused();
+});
+
+test('Esc in the palette returns the cursor to the terminal, so that typing runs no shortcuts', async () => {
+  const page = await openPaused();
+  const terminal = page.getByRole('textbox', { name: 'Type a kubectl command.' });
+  await terminal.press('Control+k');
+  await expect(page.getByRole('combobox')).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(terminal).toBeFocused();
+});
+
+test('T leads to vi while it covers the terminal', async () => {
+  const page = await openPage('/?mode=playground');
+  const editor = page.getByRole('textbox', { name: 'Editor: ~/notes' });
+  await typeLine(page, 'vi notes');
+  await expect(editor).toBeFocused();
+  await page.locator('#map').press('t');
+  await expect(editor).toBeFocused();
+});
+
+test('Enter on Clients takes the focus to the panel that opens', async () => {
+  const page = await openPaused();
+  await runInTerminal(page, 'k create deployment web --image=nginx:1.27; k expose deployment web --port=80');
+  await pressByKeyboard(page, page.getByRole('button', { name: /^Clients/ }));
+  await expect(page.locator('[data-evidence-panel]')).toBeFocused();
 });

@@ -18,6 +18,8 @@ interface SheetProps {
   readonly children: ReactNode;
 }
 
+const OPENER = ':is(button, input, textarea, [role="textbox"], [role="application"]):focus-visible';
+
 /** Radix wraps Shift+Tab only from the first control, and a sheet opens with the focus on a box around that. */
 function wrapFromStart({ key, shiftKey, target, currentTarget }: KeyboardEvent): void {
   if (key !== 'Tab' || !shiftKey) return;
@@ -35,8 +37,19 @@ export function Sheet({ open, onOpenChange, title, place = 'center', bare = fals
   const t = useText();
   const opener = useRef<HTMLElement>(null);
   const body = useRef<HTMLDivElement>(null);
+  const isDismissed = useRef(false);
+  const changeOpen = (isOpen: boolean) => {
+    isDismissed.current = !isOpen;
+    onOpenChange(isOpen);
+  };
+  const returnFocus = () => {
+    // After a command, a text field would swallow the shortcuts of the view that it has opened.
+    const isWanted = isDismissed.current || opener.current?.matches('button') === true;
+    if (isWanted && isFocusUnclaimed()) opener.current?.focus();
+    if (isFocusUnclaimed()) focusMain();
+  };
   return (
-    <Dialog.Root open={open} onOpenChange={onOpenChange}>
+    <Dialog.Root open={open} onOpenChange={changeOpen}>
       <Dialog.Portal>
         {place !== 'dock' && <Dialog.Overlay className={css.shade} />}
         <Dialog.Content
@@ -46,14 +59,12 @@ export function Sheet({ open, onOpenChange, title, place = 'center', bare = fals
           onInteractOutside={(event) => place === 'dock' && event.preventDefault()}
           onKeyDown={wrapFromStart}
           onKeyUp={revealFocus}
-          onCloseAutoFocus={() => {
-            // Radix returns the focus only to a trigger of its own.
-            if (isFocusUnclaimed()) opener.current?.focus();
-            if (isFocusUnclaimed()) focusMain();
-          }}
+          // Radix returns the focus only to a trigger of its own.
+          onCloseAutoFocus={returnFocus}
           onOpenAutoFocus={(event) => {
             // After a click, the returning focus would only open the button's tooltip.
-            opener.current = document.querySelector('button:focus-visible');
+            opener.current = document.querySelector(OPENER);
+            isDismissed.current = false;
             // The first button would open its tooltip, and Esc would then close only that.
             if (bare) return;
             event.preventDefault();

@@ -85,7 +85,9 @@ export function unfoldTerminal(session: Session): void {
   openTerminal(session);
 }
 
-export const focusTerminal = (): void => focusWhenMounted('[data-session] .xterm-helper-textarea');
+/** vi and nano cover the terminal, and come before it in the document. */
+export const focusTerminal = (): void =>
+  focusWhenMounted('[data-session] .cm-content, [data-session] .xterm-helper-textarea');
 
 const MOUNT_TIMEOUT_IN_MS = 10_000;
 const INPUTS = ['pointerdown', 'keydown'] as const;

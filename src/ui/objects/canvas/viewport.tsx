@@ -96,7 +96,9 @@ export function Viewport({
   // Removing the focused card would drop the focus out of the graph.
   const isFocusLost = focused !== null && !layout.cards.has(focused);
   useEffect(() => {
-    if (isFocusLost && isFocusUnclaimed()) root.current?.focus();
+    // React Flow may not have removed the card yet.
+    const isOwn = isFocusUnclaimed() || root.current?.contains(document.activeElement) === true;
+    if (isFocusLost && isOwn) root.current?.focus();
   }, [isFocusLost]);
 
   const moveFocus = (from: string | undefined, direction: Point) => {
