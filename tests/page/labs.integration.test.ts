@@ -342,3 +342,13 @@ test('ending an exam grades the text in the Editor, and half of a task is partly
   await expect(verdictOf(page)).toContainText('50 of 100 points');
   await expect(page.getByRole('region', { name: 'Debrief' })).toContainText('Partly done');
 });
+
+test('in a lab, ? lists the keys that work there, and those of the terminal', async () => {
+  const { source } = splitLabFile('answer.lab', OWN_LAB);
+  const labs = [{ id: source.id, seed: 1, source }];
+  const page = await openRun(new TestBrowser(), { title: 'Exam', mode: 'exam', limitInSeconds: 600, labs });
+  await page.getByRole('tab', { name: 'Terminal' }).press('?');
+  const sheet = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
+  await expect(sheet).toContainText('Leave the terminal');
+  await expect(sheet).not.toContainText(/Search or run|Heal all|Play or pause|While presenting/);
+});

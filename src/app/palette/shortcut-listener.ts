@@ -6,16 +6,9 @@ import type { Session } from '../../ui/session/session.ts';
 import { permits } from '../../ui/session/permissions.ts';
 import { needsCluster, pageCommands } from '../../ui/panels/commands/commands.ts';
 import { commandOfKey, isClickerKey, isSingleKey, keyPressOf } from '../../ui/panels/commands/keys.ts';
+import { isKeyAvailable } from './available-keys.ts';
 
 const commandById = new Map(pageCommands.map((command) => [command.id, command]));
-
-/** A lab has keys for its map and timeline, and in exam mode only those for its tabs. */
-const IN_EXAM = /^(?:terminal|manifest)$/;
-const IN_LAB =
-  /^(?:terminal|manifest|undo|redo|play|(?:hop|request|bookmark)-.*|home|end|slower|faster|view|follow|zoom-.*|fit|filter|up)$/;
-
-const isAvailable = (id: string, { state }: Session): boolean =>
-  permits(state, 'allKeys') || (permits(state, 'map') ? IN_LAB : IN_EXAM).test(id);
 
 /** Where a key has a meaning of its own: text fields, menus, dialogs, sliders, tab rows. */
 const TEXT = 'input, textarea, select, [contenteditable="true"], .xterm, .cm-editor, [role="textbox"]';
@@ -75,7 +68,8 @@ function handle(event: KeyboardEvent, session: Session, shown: Session): void {
   if (event.defaultPrevented || event.isComposing || event.key === 'Process') return;
   const press = keyPressOf(event);
   const id = commandOfKey(press, session.state.ownKeys);
-  if (id === null || !isAvailable(id, session) || !applies(id, session, shown) || isTaken(event, id)) return;
+  if (id === null || !isKeyAvailable(id, session.state) || !applies(id, session, shown) || isTaken(event, id))
+    return;
   if (isSingleKey(press) && !session.state.shortcutsOn) return;
   event.preventDefault();
   // Some clickers send B for their black key: before a class it must not heal what was broken.

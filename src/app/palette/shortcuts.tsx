@@ -5,27 +5,29 @@ import { Sheet } from '../../ui/kit/sheet.tsx';
 import { useSession, useSessionState } from '../../ui/session/hooks.ts';
 import { type PresenterCommand, presenterCommands } from '../../ui/lecture/presenter/presenter-commands.ts';
 import { keyIdOf, presenterKeyLabel, singleKeyOf } from '../../ui/lecture/presenter/presenter-keys.ts';
+import { permits } from '../../ui/session/permissions.ts';
 import { isPresentationLayout } from '../../ui/session/presenting.ts';
 import '../../ui/lecture/presenter/texts.ts';
 import { singleKeyLabel } from '../../ui/panels/commands/keys.ts';
+import { isKeyAvailable } from './available-keys.ts';
 import { boundKeyOf, commandNameOf } from './key-bindings.ts';
 import css from './palette.module.css';
 import './texts.ts';
 import { type KeyRebinding, useKeyRebinding } from './use-key-rebinding.ts';
 
-/** What is printed on a key that stays, or the command whose single key stands there. */
-type Key = string | { readonly of: string };
+/** A key's label, or a command. The user can change a command's key unless it is `fixed`. */
+type Key = string | { readonly of: string; readonly fixed?: string };
 type Row = readonly [name: TextCode, ...keys: Key[]];
 
 const ROWS: readonly Row[] = [
   ['shell.key.play', 'Space', { of: 'play' }],
   ['transport.keys.step', 'PgUp', 'PgDn', { of: 'step-forward' }],
-  ['transport.keys.message', '←', '→'],
-  ['shell.key.request', 'Shift ←', 'Shift →'],
+  ['transport.keys.message', { of: 'hop-back', fixed: '←' }, '→'],
+  ['shell.key.request', { of: 'request-back', fixed: 'Shift ←' }, 'Shift →'],
   ['shell.key.bookmark', { of: 'bookmark-back' }, { of: 'bookmark-forward' }],
   ['transport.mark', { of: 'mark' }],
   ['transport.goto', { of: 'go-to' }],
-  ['shell.key.ends', 'Home', 'End'],
+  ['shell.key.ends', { of: 'home', fixed: 'Home' }, 'End'],
   ['shell.key.speed', { of: 'slower' }, { of: 'faster' }],
   ['shell.key.mode', { of: 'mode' }],
   ['shell.key.view', { of: 'view' }],
@@ -36,16 +38,23 @@ const ROWS: readonly Row[] = [
   ['shell.key.filter', { of: 'filter' }],
   ['shell.key.follow', { of: 'follow' }],
   ['shell.key.zoom', { of: 'zoom-in' }, { of: 'zoom-out' }, { of: 'fit' }],
-  ['keys.move', 'Alt ← ↑ → ↓'],
   ['lessons.all', { of: 'lessons' }],
-  ['shell.key.palette', 'Ctrl K'],
+  ['shell.key.palette', { of: 'palette', fixed: 'Ctrl K' }],
   ['shell.key.terminal', { of: 'terminal' }],
   ['shell.key.manifest', { of: 'manifest' }],
   ['shell.key.fault', { of: 'break' }],
   ['shell.key.heal', { of: 'heal' }],
-  ['shell.key.undo', 'Ctrl Z', 'Ctrl Y'],
+  ['shell.key.undo', { of: 'undo', fixed: 'Ctrl Z' }, 'Ctrl Y'],
   ['shell.key.help', { of: 'shortcuts' }],
-  ['shell.key.esc', 'Esc'],
+  ['shell.key.esc', { of: 'up', fixed: 'Esc' }],
+];
+
+const IN_FOCUSED_VIEW: readonly Row[] = [
+  ['keys.scene.choose', '← ↑ → ↓', 'Enter'],
+  ['keys.move', 'Alt ← ↑ → ↓'],
+  ['keys.terminal.leave', 'Esc'],
+  ['keys.terminal.scroll', 'Shift PgUp', 'Shift PgDn'],
+  ['keys.editor.leave', 'Tab'],
 ];
 
 /** Before a class the same keys may mean something else: B heals here, and blackens the screen there. */
@@ -66,13 +75,11 @@ function Keys({ rows, chooser }: { readonly rows: readonly Row[]; readonly choos
         <div key={code}>
           <dt>{t(code)}</dt>
           <dd>
-            {keys.map((key) =>
-              typeof key === 'string' ? (
-                <kbd key={key}>{key}</kbd>
-              ) : (
-                <SingleKey key={key.of} id={key.of} row={code} chooser={chooser} />
-              ),
-            )}
+            {keys.map((key) => {
+              if (typeof key === 'string') return <kbd key={key}>{key}</kbd>;
+              if (key.fixed !== undefined) return <kbd key={key.of}>{key.fixed}</kbd>;
+              return <SingleKey key={key.of} id={key.of} row={code} chooser={chooser} />;
+            })}
           </dd>
           {chooser.row === code && (
             <dd className={css.choice}>
@@ -119,6 +126,10 @@ export function Shortcuts() {
   const open = useSessionState((state) => state.overlay === 'shortcuts');
   const isShown = useSessionState(isPresentationLayout);
   const own = useSessionState((state) => state.ownKeys);
+  const canPresent = useSessionState((state) => permits(state, 'allKeys'));
+  const rows = ROWS.filter(([, ...keys]) =>
+    keys.every((key) => typeof key === 'string' || isKeyAvailable(key.of, session.state)),
+  );
   const chooser = useKeyRebinding(own);
   const backToGiven = () => {
     chooser.end();
@@ -141,11 +152,17 @@ export function Shortcuts() {
       </p>
       {/* What holds now stands first. */}
       <div className={isShown ? css.turned : undefined}>
-        <Keys rows={ROWS} chooser={chooser} />
         <div>
-          <h3 className={css.while}>{t('presenter.keys')}</h3>
-          <Keys rows={WHILE_PRESENTING} chooser={chooser} />
+          <Keys rows={rows} chooser={chooser} />
+          <h3 className={css.while}>{t('keys.focused')}</h3>
+          <Keys rows={IN_FOCUSED_VIEW} chooser={chooser} />
         </div>
+        {canPresent && (
+          <div>
+            <h3 className={css.while}>{t('presenter.keys')}</h3>
+            <Keys rows={WHILE_PRESENTING} chooser={chooser} />
+          </div>
+        )}
       </div>
     </Sheet>
   );
