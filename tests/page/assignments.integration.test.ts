@@ -1,6 +1,8 @@
 /** A teacher makes labs, assigns them and grades the hand-ins. */
 import { expect, test } from 'vitest';
 import { OWN_LAB } from '../../src/ui/labs/assignments/testing/samples.ts';
+import { UPLOAD } from '../../src/protocol/terminal.ts';
+import { runActionAt } from '../../src/ui/session/run-action-at.ts';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { currentLab, runInLab, waitForLab } from './support/labs.ts';
@@ -222,6 +224,30 @@ test('Make a lab suggests no check of a timestamp, and can remove a command chec
   await field(page, 'Text in its output').fill('ClusterIP');
   await button(page, 'Add check').click();
   await expect(button(page, 'Remove check')).toHaveCount(2);
+});
+
+test('the repair starts with the edit of a file, so that students do not get the corrected file', async () => {
+  const page = await openPage('/?mode=playground');
+  await runInTerminal(page, 'kubectl create configmap app --from-literal=mode=wrong');
+  await advanceBy(page, 1_000_000);
+  const files = {
+    'app.yaml': '{ apiVersion: v1, kind: ConfigMap, metadata: { name: app }, data: { mode: right } }',
+  };
+  const upload = { kind: 'kubectl', session: 't1', line: UPLOAD, files } as const;
+  await page.input(() => void runActionAt(page.session, Math.floor(page.session.playhead.us), upload));
+  await advanceBy(page, 1_000_000);
+  await runInTerminal(page, 'cat app.yaml');
+  await runInTerminal(page, 'kubectl apply -f app.yaml');
+  await page.input(() => page.session.set({ overlay: 'lab-maker' }));
+  await expect(page.getByRole('dialog')).toContainText(/Repair, shown as the last hint\s*upload app\.yaml/);
+});
+
+test('an assignment with an invalid time limit asks for that, not for its title', async () => {
+  const page = await openPage('/?mode=labs&page=assignments');
+  await field(page, 'Title').fill('Week 1');
+  await filePicker(page).setInputFiles(new File([OWN_LAB], 'answer.lab'));
+  await field(page, 'Time limit in minutes').fill('0');
+  await expect(page.getByText('Correct the time limit to get the link.')).toBeVisible();
 });
 
 test('a second lab takes over the text of the first only if the teacher says so', async () => {

@@ -59,6 +59,7 @@ export function AssignmentForm() {
     return assignment && assignmentEnvelope(assignment);
   }, [draft]);
   const fileName = fileNameOf(draft.title.slice(0, 60), 'assignment.json');
+  const incompleteCode = isValidLimit(draft.minutes) ? 'assignment.send.incomplete' : 'assignment.send.limit';
   return (
     <div className={css.page}>
       <TeacherHeader page="assignments" />
@@ -73,9 +74,7 @@ export function AssignmentForm() {
             </section>
             <section className={css.card}>
               <h3>{t('assignment.send')}</h3>
-              <p className={css.hint}>
-                {t(envelope ? 'assignment.send.keep' : 'assignment.send.incomplete')}
-              </p>
+              <p className={css.hint}>{t(envelope ? 'assignment.send.keep' : incompleteCode)}</p>
               {envelope && (
                 <ShareRecord
                   envelope={envelope}

@@ -16,7 +16,7 @@ import { CheckList, type OfferedCheck } from './check-list.tsx';
 import { changeDraft, DRAFT_KEY, hasOwnText, savedDraft, startNewDraft, useDraft } from './draft-store.ts';
 import css from './lab-maker.module.css';
 import { MakerFooter } from './maker-footer.tsx';
-import { loginBefore } from './recorded-steps.ts';
+import { likelyRepairOf, loginBefore } from './recorded-steps.ts';
 import { type CheckRole, clusterStatesOf, type Recording, recordingOf, rolesOf } from './recording.ts';
 import { canUse, StepList } from './step-list.tsx';
 import { commandCheck, confirmingLines, type SuggestedCheck, suggestChecks } from './suggest-checks.ts';
@@ -63,7 +63,11 @@ export function LabMaker() {
         </div>
       )}
       {isUsable &&
-        (recording === null || !isLoaded ? <p>{t('shell.loading')}</p> : <Draft recording={recording} />)}
+        (recording === null || !isLoaded ? (
+          <p className={css.question}>{t('shell.loading')}</p>
+        ) : (
+          <Draft recording={recording} />
+        ))}
     </Sheet>
   );
 }
@@ -155,9 +159,7 @@ function Maker({ recording: { world, steps, endUs }, onNew }: MakerProps) {
   const t = useText();
   const session = useSession();
   const choices = useDraft();
-  const repair =
-    steps.find(({ atUs }) => atUs === choices.repairUs) ??
-    steps.findLast(({ isChange, hasFailed }) => isChange && !hasFailed);
+  const repair = steps.find(({ atUs }) => atUs === choices.repairUs) ?? likelyRepairOf(steps);
   const repairUs = (repair ?? steps[0])?.atUs ?? endUs;
   const used = steps.filter(
     (step) => canUse(step, repairUs) && (choices.included[step.atUs] ?? (step.isChange && !step.hasFailed)),

@@ -18,6 +18,8 @@ export interface RecordedStep {
   readonly hasFailed: boolean;
   /** False for a command that only looks, such as `kubectl get`. */
   readonly isChange: boolean;
+  /** A file was saved in the Editor or in `vi`. */
+  readonly isSave?: boolean;
 }
 
 type Line = Extract<Action, { kind: 'kubectl' }>;
@@ -44,7 +46,8 @@ function terminalAt(trace: TraceWindow, session: string, atUs: number) {
 }
 
 function recordLine({ line, session, files = {} }: Line, atUs: number, trace: TraceWindow): Recorded {
-  const folder = line === UPLOAD ? `${HOME}/` : '';
+  const isSave = line === UPLOAD;
+  const folder = isSave ? `${HOME}/` : '';
   const writes = Object.entries(files).map(([name, text]) =>
     fileCommand(name.startsWith('/') ? name : folder + name, text),
   );
@@ -52,8 +55,9 @@ function recordLine({ line, session, files = {} }: Line, atUs: number, trace: Tr
   const prompt = logs.findIndex(({ stream }) => stream === 'prompt');
   const exit = logs.slice(prompt).find(({ stream }) => stream === 'exit');
   return {
-    step: [...writes, ...(line === UPLOAD ? [] : [line])].join('\n'),
-    label: line,
+    step: [...writes, ...(isSave ? [] : [line])].join('\n'),
+    label: isSave ? [line, ...Object.keys(files)].join(' ') : line,
+    isSave,
     takesInUs: (exit?.atUs ?? atUs) - atUs,
     hasFailed: exit?.text !== '0',
   };
@@ -70,7 +74,7 @@ function recordSave(
   if (save === undefined) return undefined;
   const host = terminal?.editor?.host ?? '';
   const step = fileCommand(save.path, save.text, host === terminal?.machine ? '' : host);
-  return { step, label: `vi ${save.path}` };
+  return { step, label: `vi ${save.path}`, isSave: true };
 }
 
 function record(journal: readonly JournalEntry[], index: number, trace: TraceWindow): Recorded | undefined {
@@ -111,6 +115,15 @@ export function recordedStepsOf(
     const isChange = !onlyReads(trace.events, entry);
     return [{ atUs: entry.atUs, takesInUs: 0, hasFailed: false, isChange, ...recorded }];
   });
+}
+
+/** The last change, or the saves that lead up to it: in the setup, they would hand students the corrected file. */
+export function likelyRepairOf(steps: readonly RecordedStep[]): RecordedStep | undefined {
+  const changes = steps.filter(({ isChange, hasFailed }) => isChange && !hasFailed);
+  const last = changes.at(-1);
+  // A save that needs no command, as of a static Pod's manifest, may follow the save that broke the file.
+  if (last?.isSave) return last;
+  return changes[changes.slice(0, -1).findLastIndex(({ isSave }) => !isSave) + 1];
 }
 
 /** The machine that the terminal is logged in to just before an instant, or an empty string. */
