@@ -4,7 +4,7 @@ import { useText } from '../ui/kit/i18n.ts';
 import { Slot } from '../ui/kit/slot.tsx';
 import { useSession, useSessionState } from '../ui/session/hooks.ts';
 import css from './stage.module.css';
-import { hasSampleApps } from './first-page/sample-apps-file.ts';
+import { hasSampleApps } from '../ui/session/sample-apps-file.ts';
 
 /** The right end of the view switch's row. The scene puts its zoom buttons into the slot. */
 export function CanvasTools() {

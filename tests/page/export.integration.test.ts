@@ -79,6 +79,7 @@ test('Live offers the latest command, with a warning only for a link that has a 
   await openExport(page);
   expect(await copied(page)).toMatch(/#run=kubectl\+create\+configmap\+settings&seed=1\)$/);
   await expect(dialogOf(page).getByRole('alert')).toHaveCount(0);
+  await expect(dialogOf(page)).toContainText('works only on this computer');
   await page.keyboard.press('Escape');
 
   await runAndAdvance(page, 'kubectl create secret generic db --from-literal=password=example', 2_000_000);

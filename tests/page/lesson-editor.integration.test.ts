@@ -181,6 +181,32 @@ test('another question type replaces only the texts that the author has not chan
   await expect(question).toHaveValue('How many replicas do you expect?');
 });
 
+test('a lesson whose choices lack the correct answer is not called complete', async () => {
+  const page = await openPaused();
+  await runAndAdvance(page, 'kubectl create deployment web --image=nginx', 10_000_000);
+  await page.input(() => page.session.set({ overlay: 'lesson-maker' }));
+  await button(page, 'Create from this session').click();
+  for (const name of ['Title', 'Subtitle', 'Caption']) await field(page, name).last().fill('Text');
+  await expect(page.getByRole('dialog')).toContainText('The lesson is complete.');
+  await field(page, 'Choices, separated by commas').first().fill('4, 5');
+  await field(page, 'Title').click();
+  await expect(page.getByRole('dialog')).toContainText('The lesson plays, but has 1 warning.');
+  await expect(page.getByRole('dialog')).toContainText('when 1 Pod of web is Running');
+});
+
+test('saving a lesson updates the copy that playlists play', async () => {
+  const page = await openEditor(LESSON);
+  await button(page, 'Preview').click();
+  await button(page, 'Back to the editor').click();
+  await field(page, 'Question').first().fill('Is this the new text?');
+  await button(page, 'Save as file').click();
+  await page.input(() => page.session.set({ overlay: 'playlists' }));
+  await button(page, 'New playlist').click();
+  await button(page, 'Add: Lesson').click();
+  await page.getByRole('combobox', { name: 'Lesson', exact: true }).selectOption('~mine');
+  await expect(page.getByRole('dialog')).toContainText('1. Is this the new text?');
+});
+
 test("a playlist's link says that it does not contain a lesson from a file", async () => {
   const page = await openPage(PLAYGROUND);
   await page.drop(new File([LESSON], 'mine.lesson'));
@@ -191,6 +217,7 @@ test("a playlist's link says that it does not contain a lesson from a file", asy
   await page.getByRole('combobox', { name: 'Lesson', exact: true }).selectOption('~mine');
   await button(page, 'Get link').click();
   await expect(page.getByRole('dialog')).toContainText('do not contain your own lessons');
+  await expect(page.getByRole('dialog')).toContainText('works only on this computer');
 });
 
 test('an assignment refuses a lesson file and says what it is', async () => {

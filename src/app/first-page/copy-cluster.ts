@@ -4,7 +4,7 @@ import type { Loader } from '../../ui/session/places/loader.ts';
 import { openPrepared } from '../../ui/session/places/open-prepared.ts';
 import { ENTRANCES } from '../../ui/session/prepared.ts';
 import { runActionAt } from '../../ui/session/run-action-at.ts';
-import { SAMPLE_APPS_FILE } from './sample-apps-file.ts';
+import { SAMPLE_APPS_FILE } from '../../ui/session/sample-apps-file.ts';
 
 /** By then the Pods are running. */
 const START_IN_US = 10_000_000;

@@ -18,6 +18,8 @@ import { Session } from '../../session/session.ts';
 import { realEngine } from '../../session/testing/real-engine.ts';
 import { runActionAt } from '../../session/run-action-at.ts';
 import { openSharedState } from '../../../app/share/open-state.ts';
+import { sampleAppsManifest } from '../../../app/first-page/sample-apps.ts';
+import { SAMPLE_APPS_FILE } from '../../session/sample-apps-file.ts';
 import { loadStoryReader } from '../../replay/story-reader.ts';
 import { provideStoryReader } from '../../session/player/load-chapter.ts';
 import { recordedRunOf } from './recorded-run.ts';
@@ -238,4 +240,24 @@ test('the question about a creator asks for the Pod that its answer is about', a
   const answer = evaluateMeasure(session.wholeTrace, [], session.playhead.us, { measure, names: {} });
   expect(answer.value).toBe('kube-controller-manager');
   expect(question && translatorFor('en').say(question.ask)).toContain('the first Pod in namespace default');
+});
+
+test('the sample apps become the setup, and a command that only reads shows its output', async () => {
+  const session = await openSession();
+  const files = { [SAMPLE_APPS_FILE]: sampleAppsManifest() };
+  await show(session, {
+    kind: 'kubectl',
+    session: 't1',
+    line: `kubectl apply -f ${SAMPLE_APPS_FILE}`,
+    files,
+  });
+  await show(session, kubectl('kubectl create deployment shop --image=nginx:1.27'));
+  await show(session, kubectl('kubectl get pods'));
+
+  const { draft, phasesAt } = await playDraft(session);
+  expect(draft.texts.en?.said['question']?.what).toContain('create deployment shop');
+  expect(draft.texts.en?.said['predict']?.what).toBe('How many shop Pods will be running?');
+  expect(phasesAt('question')).toEqual(Array.from({ length: 5 }, () => 'Running'));
+  const showing = draft.plan.steps.filter((step) => 'show' in step);
+  expect(showing).toMatchObject([{ say: 'get-pods', show: { output: 'kubectl get' } }]);
 });

@@ -19,6 +19,8 @@ import { type QuestionCandidate, questionCandidatesAt } from './questions.ts';
 export interface RecordedRun {
   readonly trace: LessonTrace;
   readonly world: string;
+  /** What the page did before the author's first action. */
+  readonly setup: readonly JournalEntry[];
   readonly acts: readonly JournalEntry[];
   /** Instants that the teacher named. */
   readonly marks: readonly { readonly atUs: number; readonly name: string }[];
@@ -59,6 +61,8 @@ const SECONDS_A_STEP = 20;
 /** A Pod that is still starting or terminating this long after an action is stuck, which is an outcome. */
 const TRANSITION_MAX_IN_US = 45_000_000;
 const REACTION_IN_US = 1_000_000;
+/** Long enough for the Pods of the setup to start. */
+const SETUP_IN_US = 10_000_000;
 const WAIT_MAX_IN_SECONDS = 600;
 
 /** The author went on before the cluster had finished, so the state at the segment's end is no outcome. */
@@ -92,7 +96,14 @@ export function draftOfRun(run: RecordedRun): GeneratedDraft {
   writer.end();
   const { steps, said, goal, offers } = writer;
   const minutes = Math.min(10, Math.max(1, Math.round((steps.length * SECONDS_A_STEP) / 60)));
-  const plan = { minutes, ...(world === 'standard' ? {} : { world }), goal, steps };
+  const setup = run.setup.map(({ action }) => ({ do: fieldsOfAction(action, []), ...waitFor(SETUP_IN_US) }));
+  const plan = {
+    minutes,
+    ...(world === 'standard' ? {} : { world }),
+    ...(setup.length === 0 ? {} : { setup }),
+    goal,
+    steps,
+  };
   return { draft: { plan, texts: { [locale]: { title: '', line: '', said } } }, offers, leftOut };
 }
 
@@ -144,12 +155,17 @@ class Writer {
   askBefore(stretch: RunSegment): void {
     const { trace } = this.run;
     // A count or a phase in mid-transition is no fair answer.
-    const askable = questionCandidatesAt(trace, stretch.untilUs).find(
+    const askable = this.questionsAt(stretch.untilUs).find(
       ({ now }) => now === undefined || !isInterrupted(trace, stretch),
     );
     if (askable === undefined) return;
     this.asked = askable.id;
     this.ask('predict', askable, this.idOf(stretch));
+  }
+
+  private questionsAt(us: number): readonly QuestionCandidate[] {
+    const { trace, acts } = this.run;
+    return questionCandidatesAt(trace, us, (acts[0]?.atUs ?? 1) - 1);
   }
 
   private ask(kind: 'predict' | 'check', { fields, ask, after }: QuestionCandidate, at = ''): void {
@@ -170,7 +186,7 @@ class Writer {
     const effects = allEffects.filter((effect) => this.isRepeatable(effect));
     this.offers[id] = {
       effects: effects.map((effect) => ({ ...effect, until: this.renamed(effect.until) })),
-      askables: questionCandidatesAt(trace, untilUs),
+      askables: this.questionsAt(untilUs),
     };
     const wasBusy = [fromUs, toUs].some((us) => hasPodsInTransition(trace, us));
     // Where nothing came of it, the act itself is what there is to tell.
@@ -181,6 +197,7 @@ class Writer {
       ? {}
       : this.timingOf({ ...stretch, atUs: fromUs, untilUs: toUs }, effects[0], own);
     const said = this.captionOf(name, own);
+    const shown = { ...until, ...this.outputOf(stretch) };
     if (isOffered && act !== null) {
       const button = `${id}.do`;
       this.add(
@@ -190,8 +207,17 @@ class Writer {
         this.sayOf('maker.yours', {}),
       );
       this.said[button] = { what: actionLabel(this.renamed(act)), why: '' };
-      this.add('say', id, until, said);
-    } else this.add('say', id, { ...done, ...until }, said);
+      this.add('say', id, shown, said);
+    } else this.add('say', id, { ...done, ...shown }, said);
+  }
+
+  /** A command that only reads changes nothing in the scene, so its step shows the output. */
+  private outputOf({ act, atUs }: RunSegment): DraftStep {
+    const { trace, acts } = this.run;
+    const entry = acts.find((one) => one.atUs === atUs);
+    if (act === null || entry === undefined || !onlyReads(trace.events, entry)) return {};
+    // The first words find the latest such command. Later ones may be generated names.
+    return { show: { output: actionLabel(act).split(' ', 2).join(' ') } };
   }
 
   /** The step's `until` and `wait`, which together lead to the moment that its caption describes. */
@@ -240,7 +266,7 @@ class Writer {
 
   end(): void {
     const { trace, untilUs, acts } = this.run;
-    const askables = questionCandidatesAt(trace, untilUs);
+    const askables = this.questionsAt(untilUs);
     this.offers['end'] = { effects: [], askables };
     const check = askables.find(({ id }) => id !== this.asked) ?? askables[0];
     if (check !== undefined) this.ask('check', check);

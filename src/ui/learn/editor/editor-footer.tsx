@@ -4,13 +4,13 @@ import type { FileProblem } from '../../../base/schema/file-problem.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { saveFile } from '../../kit/save-file.ts';
-import { customLessonId } from '../../lesson-state/custom-lessons.ts';
+import { customLessonId, customLessons } from '../../lesson-state/custom-lessons.ts';
 import { previewedLesson } from '../../lesson-state/previewed-lesson.ts';
 import { useSession } from '../../session/hooks.ts';
 import { StorageNote } from '../../widgets/storage-notice/storage-note.tsx';
 import { draftStore, undoEdit } from './draft-storage.ts';
 import css from './lesson-editor.module.css';
-import { openLessonFile } from './open-lesson.ts';
+import { importLessonFile, openLessonFile } from './open-lesson.ts';
 
 interface Props {
   readonly name: string;
@@ -42,6 +42,12 @@ export function EditorFooter({ name, content, broken, count, warningCount }: Pro
     previewedLesson.setState(customLessonId(name));
     void openLessonFile(session, name, content);
   };
+  const save = () => {
+    saveFile(name, content);
+    // Playlists and the list of lessons play the copy that was opened last.
+    const opened = customLessons().find(({ card }) => card.id === customLessonId(name));
+    if (isSound && opened !== undefined) importLessonFile(session, name, content, opened.from);
+  };
   return (
     <div className={css.foot}>
       {!isUnsaved && <StorageNote />}
@@ -54,7 +60,7 @@ export function EditorFooter({ name, content, broken, count, warningCount }: Pro
       <Button look="primary" disabled={!isSound} onClick={preview}>
         {t('maker.try')}
       </Button>
-      <Button onClick={() => saveFile(name, content)}>{t('maker.save')}</Button>
+      <Button onClick={save}>{t('maker.save')}</Button>
       {canUndo && <Button onClick={undoEdit}>{t('maker.undo')}</Button>}
       <span role="status">
         {isSound ? (

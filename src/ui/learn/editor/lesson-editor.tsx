@@ -29,7 +29,7 @@ import { LessonFileButton } from './lesson-file-button.tsx';
 import { TextAreaField } from './text-area-field.tsx';
 import { lessonLoadFailureOf, followLessonLoadFailures } from './open-lesson.ts';
 import { fileNameOf } from '../../kit/save-file.ts';
-import { StepCard } from './step-card.tsx';
+import { askedIn, StepCard } from './step-card.tsx';
 import { useRestoredView } from './step-view-fields.tsx';
 import { LessonLoadErrorView } from './lesson-load-error.tsx';
 import './texts.ts';
@@ -151,6 +151,7 @@ function Written({ draft, offers, onChange }: WrittenProps) {
   const read = useMemo(() => readLessonFile('draft', name, content), [name, content]);
   const warnings = useMemo(() => lessonWarnings(read), [read]);
   const of = (step: number) => [...problems, ...warnings].filter((problem) => problem.step === step);
+  const unanswerable = draft.plan.steps.filter((step) => askedIn(step, offers).missingChoice !== undefined);
   const forms = useOfferedForms();
   return (
     <>
@@ -199,7 +200,7 @@ function Written({ draft, offers, onChange }: WrittenProps) {
         {...{ name, content }}
         broken={read.problems}
         count={problems.length}
-        warningCount={warnings.length}
+        warningCount={warnings.length + unanswerable.length}
       />
     </>
   );

@@ -18,12 +18,18 @@ export interface QuestionCandidate {
 
 const PODS_MAX = 6;
 
-/** What the run can be asked at an instant. There is always something. */
-export function questionCandidatesAt(trace: LessonTrace, us: number): readonly QuestionCandidate[] {
-  const families = new Set<string>();
-  for (const { key, object } of trace.objectsAt(us, 'pods/'))
-    if (key.startsWith('pods/default/') && families.size < PODS_MAX) families.add(podKeyPattern(key, object));
-  const of = [...families];
+/** What the run can be asked at an instant. There is always something. Pods that were there at `startUs` come last. */
+export function questionCandidatesAt(
+  trace: LessonTrace,
+  us: number,
+  startUs: number,
+): readonly QuestionCandidate[] {
+  const familiesAt = (atUs: number) =>
+    new Set(trace.objectsAt(atUs, 'pods/default/').map(({ key, object }) => podKeyPattern(key, object)));
+  const earlier = familiesAt(startUs);
+  const of = [...familiesAt(us)]
+    .sort((a, b) => Number(earlier.has(a)) - Number(earlier.has(b)))
+    .slice(0, PODS_MAX);
   return [
     ...of.filter((key) => !key.endsWith('*')).map((key) => nodeOf(key)),
     ...of.filter((key) => key.endsWith('*')).map((key) => countOf(trace, us, key)),

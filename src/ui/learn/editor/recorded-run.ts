@@ -2,6 +2,7 @@
 import type { Translate } from '../../kit/i18n.ts';
 import { storyOf } from '../../narration/story.ts';
 import { userBookmarksOnBranch } from '../../storage/user-bookmark-list.ts';
+import { hasSampleApps } from '../../session/sample-apps-file.ts';
 import type { Session } from '../../session/session.ts';
 import type { RecordedRun } from './draft-of-run.ts';
 
@@ -17,10 +18,13 @@ export function recordedRunOf(session: Session, t: Translate): RecordedRun {
     if (storyStep === undefined) return null;
     return { what: t.say(storyStep.what), why: t.say(storyStep.why), atUs: storyStep.atUs };
   };
+  const journal = (branch?.journal ?? []).filter(({ atUs }) => atUs <= untilUs);
+  const setup = hasSampleApps(state) ? journal.slice(0, 1) : [];
   return {
     trace: session.wholeTrace,
     world: state.world,
-    acts: (branch?.journal ?? []).filter(({ atUs }) => atUs <= untilUs),
+    setup,
+    acts: journal.slice(setup.length),
     marks: userBookmarksOnBranch(state).filter(({ atUs }) => atUs <= untilUs),
     untilUs,
     locale: t.locale,

@@ -205,10 +205,7 @@ function WaitCondition({ draft, at, step, offers, onChange }: OfStep) {
 function StepQuestion({ draft, at, step, offers, locale, onChange }: OfStep) {
   const t = useText();
   const id = textIdOf(step);
-  const { at: shownAt = 'end', ...measure } = Object(step['answer']) as { readonly at?: string };
-  const askables = offers[shownAt]?.askables ?? [];
-  const isSame = (answer: unknown) => JSON.stringify(answer) === JSON.stringify(measure);
-  const now = askables.find(({ fields }) => isSame(fields['answer']));
+  const { measure, askables, now, choices, missingChoice } = askedIn(step, offers);
   const choose = (wanted: string) => {
     const askable = askables.find((one) => one.id === wanted);
     if (askable === undefined) return;
@@ -220,7 +217,6 @@ function StepQuestion({ draft, at, step, offers, locale, onChange }: OfStep) {
     };
     onChange(reword(reword(asked, id, 'ask'), `${id}.after`, 'after'));
   };
-  const choices = Array.isArray(step['choose']) && !step['choose'].some(isObject) ? step['choose'] : null;
   const choicesInput = useListInput(choices?.join(', ') ?? '', (text) =>
     onChange(withStep(draft, at, { ...step, choose: choicesIn(text) })),
   );
@@ -245,14 +241,24 @@ function StepQuestion({ draft, at, step, offers, locale, onChange }: OfStep) {
           <input {...LITERAL_INPUT} {...choicesInput} />
         </label>
       )}
-      {choices !== null && now?.now !== undefined && !choices.map(String).includes(now.now) && (
-        <p className={css.problem}>{t('maker.bad.choices', { now: now.now })}</p>
+      {missingChoice !== undefined && (
+        <p className={css.problem}>{t('maker.bad.choices', { now: missingChoice })}</p>
       )}
     </>
   );
 }
 
 const isObject = (value: unknown): boolean => typeof value === 'object';
+
+/** A step's question among those that the run can answer, and the run's answer if no choice has it. */
+export function askedIn(step: DraftStep, offers: Props['offers']) {
+  const { at: shownAt = 'end', ...measure } = Object(step['answer']) as { readonly at?: string };
+  const askables = offers[shownAt]?.askables ?? [];
+  const now = askables.find(({ fields }) => JSON.stringify(fields['answer']) === JSON.stringify(measure));
+  const choices = Array.isArray(step['choose']) && !step['choose'].some(isObject) ? step['choose'] : null;
+  const isOffered = choices === null || choices.map(String).includes(now?.now ?? '');
+  return { measure, askables, now, choices, missingChoice: isOffered ? undefined : now?.now };
+}
 
 /** `2, 3`: numbers stay numbers. */
 function choicesIn(text: string): readonly (string | number)[] {

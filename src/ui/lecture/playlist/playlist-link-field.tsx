@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import { CopyButton } from '../../kit/copy-button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { customLessons } from '../../lesson-state/custom-lessons.ts';
+import { isLocalhost } from '../../widgets/qr-code/is-localhost.ts';
 import { BUILT_IN_FILES, type LibraryEntry } from './library.ts';
 import { encodePlaylistHash } from './playlist-link.ts';
 import css from './playlist-sheet.module.css';
@@ -39,6 +40,9 @@ export function PlaylistLinkField({ id, playlist }: LibraryEntry) {
       />
       <CopyButton text={link} label={t('share.copy')} />
       <span className={css.hint}>{t('playlist.link.hint')}</span>
+      {isLocalhost() && suffix === hash && (
+        <span className={css.hint}>{t('share.local', { host: location.hostname })}</span>
+      )}
       {needsFile && <span className={css.hint}>{t('playlist.link.needsFile')}</span>}
     </div>
   );

@@ -6,6 +6,7 @@ import { copyToClipboard } from '../../../kit/copy-button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { saveFile } from '../../../kit/save-file.ts';
 import { useSessionState } from '../../../session/hooks.ts';
+import { isLocalhost } from '../../../widgets/qr-code/is-localhost.ts';
 import { loadSvgImage, svgToPng } from '../image-files.ts';
 import { type Choice, draw, type Drawing, markdownOf } from './draw.ts';
 import css from './figure-dialog.module.css';
@@ -64,6 +65,12 @@ function Warnings({ problem, link }: { readonly problem: string; readonly link: 
   );
 }
 
+function LocalLinkNote({ link }: { readonly link: FigureLink }) {
+  const t = useText();
+  if (!isLocalhost() || link.address === '') return null;
+  return <p className={css.note}>{t('share.local', { host: location.hostname })}</p>;
+}
+
 interface FigureResultProps {
   readonly format: Format;
   readonly drawing: Drawing | undefined;
@@ -116,6 +123,7 @@ export function FigureResult({ format, drawing, error, link, children }: FigureR
           value={markdown}
           aria-label="Markdown"
         />
+        <LocalLinkNote link={link} />
       </div>
       <div className={css.footer}>
         {children}

@@ -1,4 +1,4 @@
-import type { SessionState } from '../../ui/session/state.ts';
+import type { SessionState } from './state.ts';
 
 export const SAMPLE_APPS_FILE = 'sample-apps.yaml';
 
