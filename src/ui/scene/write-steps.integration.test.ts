@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { textsOf } from '../diagram/testing/frame-problems.ts';
 import { loadCatalog } from '../kit/catalog.ts';
 import { translatorFor } from '../kit/i18n.ts';
-import { openStoryHarness } from '../narration/story/testing/story-harness.ts';
+import { actionFromLine, openStoryHarness } from '../narration/story/testing/story-harness.ts';
 import { replayFrameOf } from '../pictures/replay/layout.ts';
 import { actionStory } from '../replay/action-story.ts';
 import { perform } from './testing/cases.ts';
@@ -95,4 +95,25 @@ test.each([
   const steps = actionStory(harness.trace, perform(harness, line), translatorFor('en')).filter(isStageStep);
   const ids = steps.flatMap((step) => replayFrameOf(step.pose(), AREAS.wide).wires.map(({ id }) => id));
   expect(ids).toContainEqual(expect.stringMatching(end));
+});
+
+test('a Pod on a node without power is not said to get SIGTERM', () => {
+  perform(harness, `kubectl run lost --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-3"}}'`);
+  harness.act(actionFromLine('power-off node-3', harness.roster));
+  const action = perform(harness, 'kubectl delete pod lost --wait=false');
+  for (const t of [translatorFor('en'), translatorFor('zh-CN')]) {
+    const steps = actionStory(harness.trace, action, t).slice(0, 1);
+    expect(steps[0]?.why.code).toBe('stage.mark.silent.why');
+    expect(storyProblems(steps, t)).toEqual([]);
+  }
+});
+
+test('a forced deletion says that containers outlive it while the kubelet is stopped', () => {
+  perform(harness, `kubectl run ghost --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-2"}}'`);
+  harness.act(actionFromLine('stop kubelet/node-2', harness.roster));
+  const action = perform(harness, 'kubectl delete pod ghost --force');
+  const t = translatorFor('en');
+  const steps = actionStory(harness.trace, action, t).slice(0, 1);
+  expect(steps[0]?.why.code).toBe('stage.remove.silent.why');
+  expect(storyProblems(steps, t)).toEqual([]);
 });

@@ -19,6 +19,7 @@ import { isTokenSecret } from '../poses/summaries.ts';
 import type { Writes } from '../writes/causal-groups.ts';
 import { readyAddressesOf, isRestart } from '../../cluster-model/objects/effect.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
+import { isOffAt, isSilentAt } from '../../cluster-model/objects/machines.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { ChapterName, What, Why } from '../texts.ts';
@@ -252,7 +253,14 @@ function graceReason(writes: Writes): Why {
 
 const graceOf = ({ object }: Write): number => object.metadata.deletionGracePeriodSeconds ?? 0;
 
-function markWording(writes: Writes): Wording {
+const nodeOf = ({ object }: Write): string => (object as Pod).spec.nodeName ?? '';
+
+const isOnSilentNode = (write: Write, { trace }: Snapshot): boolean =>
+  write.object.kind === 'Pod' && isSilentAt(trace, write.event.atUs, nodeOf(write));
+
+const citedNodeOf = (write: Write): Variables => ({ node: fact(nodeOf(write), versionAfter(write)) });
+
+function markWording(writes: Writes, cluster: Snapshot): Wording {
   const [write] = writes;
   const { kind, metadata } = write.object;
   const slowest = writes.reduce((a, b) => (graceOf(b) > graceOf(a) ? b : a));
@@ -260,6 +268,8 @@ function markWording(writes: Writes): Wording {
   if (placeOf(write.request.from) === 'scheduler') return ['schedule', 'preempt', 'preempt'];
   if (verbOf(write.request) === 'evict') return ['delete', 'evict', 'evict'];
   if (accountOf(write) === 'node-controller') return ['delete', 'evict', 'evict.taint'];
+  const silent = writes.find((one) => graceOf(one) > 0 && isOnSilentNode(one, cluster));
+  if (silent) return ['delete', 'mark', 'mark.silent', citedNodeOf(silent)];
   if (kind === 'Pod' && seconds.value > 0) return ['delete', 'mark', graceReason(writes), { seconds }];
   if (kind === 'Namespace') return ['delete', 'mark', 'mark.namespace'];
   return [
@@ -339,12 +349,19 @@ function removeWording(writes: Writes, cluster: Snapshot): Wording {
     ];
   if (accountOf(write) === 'generic-garbage-collector') return ['delete', 'remove', 'remove.collected'];
   if (isAbandoned(write)) return ['delete', 'remove', 'remove.abandoned'];
+  const silent = writes.find(
+    (one) =>
+      isForced(one) && isOnSilentNode(one, cluster) && !isOffAt(cluster.trace, one.event.atUs, nodeOf(one)),
+  );
+  if (silent) return ['delete', 'remove', 'remove.silent', citedNodeOf(silent)];
   return ['delete', 'remove', removeReason(writes, cluster)];
 }
 
 /** The garbage collector's and the user's requests may mark some objects and remove others. */
 const deleteWording = (writes: Writes, cluster: Snapshot): Wording =>
-  writes.every(({ effect }) => effect === 'mark') ? markWording(writes) : removeWording(writes, cluster);
+  writes.every(({ effect }) => effect === 'mark')
+    ? markWording(writes, cluster)
+    : removeWording(writes, cluster);
 
 function statusWording(writes: Writes): Wording {
   const { kind } = writes[0].object;
