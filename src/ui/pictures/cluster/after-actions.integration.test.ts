@@ -55,6 +55,14 @@ test.each([
   expect(clusterProblems(drawn)).toEqual([]);
 });
 
+test('a paused Deployment is not drawn as failing', () => {
+  run('kubectl rollout pause deployment/api');
+  const fields = poseNow().etcd.records.find(({ name }) => name === 'api')?.fields;
+  run('kubectl rollout resume deployment/api');
+  expect(fields?.[0]).toMatchObject({ name: 'status', value: 'Paused', tone: 'warning' });
+  expect(fields?.[1]).toMatchObject({ name: 'ready', value: '4/4' });
+});
+
 test('a released Pod has the colour of its record', () => {
   const name = firstPodName();
   run(`kubectl label pod ${name} app=debug --overwrite`);

@@ -10,7 +10,7 @@ import type { Translate } from '../../../kit/i18n.ts';
 import { SHAPE_IDS } from '../../../narration/direction.ts';
 import { asLessonStep, playsInside } from '../../../narration/story-step.ts';
 import { ownsPods } from '../../../shapes/control-plane/etcd-card.ts';
-import { objectStatus } from '../../../widgets/objects/object-status.ts';
+import { type ObjectStatus, objectStatus } from '../../../widgets/objects/object-status.ts';
 import {
   type EtcdMemberState,
   type EtcdMembersView,
@@ -91,20 +91,26 @@ function namedFields({ trace, us, t, unfolded }: Moment, key: string, object: Ku
   });
 }
 
+function statusFields({ kind }: KubeObject, status: ObjectStatus): readonly Field[] {
+  const word = plain('status', status.word.replace(/^Ready,/, ''));
+  const counts =
+    status.desired === undefined
+      ? []
+      : [plain(kind === 'Job' ? 'completions' : 'ready', `${status.ready}/${status.desired}`)];
+  // A pause or a cordon is no failure, and a mark on the counts would not say what it means.
+  if (status.glyph === 'warning') return [{ ...word, tone: 'warning' }, ...counts];
+  const [first = word] = counts;
+  return [status.glyph === 'failed' ? { ...first, tone: 'bad' } : first];
+}
+
 function fieldsOf(moment: Moment, key: string, object: KubeObject): readonly Field[] {
   const { unfolded, cluster, t } = moment;
   if (unfolded.fields.length > 0) return namedFields(moment, key, object);
   const status = objectStatus(object);
   const usual = usualFields(object, cluster, t);
   if (status === undefined || object.kind === 'Pod' || object.metadata.deletionTimestamp) return usual;
-  const first =
-    status.desired === undefined
-      ? plain('status', status.word.replace(/^Ready,/, ''))
-      : plain(object.kind === 'Job' ? 'completions' : 'ready', `${status.ready}/${status.desired}`);
-  return [
-    { ...first, ...(['failed', 'warning'].includes(status.glyph) && { tone: 'bad' }) },
-    ...usual.filter(({ name }) => name !== first.name),
-  ];
+  const own = statusFields(object, status);
+  return [...own, ...usual.filter(({ name }) => !own.some((field) => field.name === name))];
 }
 
 /** Without the scheduler's queue, a Pod that has no node can be seen only as its record. */
