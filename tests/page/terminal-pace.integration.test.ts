@@ -49,3 +49,13 @@ test('a reload asks about queued commands while the terminal is folded', async (
   await page.getByRole('button', { name: 'Fold' }).click();
   expect(warnsOfReload()).toBe(true);
 });
+
+test('the folded terminal says how to end the command that others wait for', async () => {
+  const page = await openPaused();
+  await typeLine(page, 'sleep 600');
+  await typeLine(page, 'echo one');
+  await page.getByRole('button', { name: 'Fold' }).click();
+  const line = page.getByRole('region', { name: 'Command line' });
+  await expect(line).toContainText('queued: echo one');
+  await expect(line).toContainText('Press Ctrl+C');
+});

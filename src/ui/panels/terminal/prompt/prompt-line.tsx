@@ -78,10 +78,13 @@ function Popup({ input, output }: { readonly input: TerminalInput; readonly outp
   const t = useText();
   const { candidates, queue, typed } = useStore(input.store);
   const printed = typed.length > 0 ? output : [];
+  const isTouch = useIsTouch();
+  // A chapter hides Stop, and the open terminal's status line is not there.
+  const hint = queue.length > 0 && !isTouch ? [t('terminal.line.busy')] : [];
   const lines =
     candidates.length > 0
       ? candidates
-      : [...queue.map((line) => `${t('terminal.queued')} ${line}`), ...printed];
+      : [...queue.map((line) => `${t('terminal.queued')} ${line}`), ...hint, ...printed];
   if (lines.length === 0) return null;
   const more = lines.length > POPUP_LINES_MAX ? [t('terminal.line.more')] : [];
   return <pre className={css.popup}>{[...lines.slice(0, POPUP_LINES_MAX), ...more].join('\n')}</pre>;
