@@ -231,15 +231,17 @@ test('the repair starts with the edit of a file, so that students do not get the
   await runInTerminal(page, 'kubectl create configmap app --from-literal=mode=wrong');
   await advanceBy(page, 1_000_000);
   const files = {
-    'app.yaml': '{ apiVersion: v1, kind: ConfigMap, metadata: { name: app }, data: { mode: right } }',
+    'app.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: app }\ndata: { mode: right }\n',
   };
   const upload = { kind: 'kubectl', session: 't1', line: UPLOAD, files } as const;
   await page.input(() => void runActionAt(page.session, Math.floor(page.session.playhead.us), upload));
   await advanceBy(page, 1_000_000);
-  await runInTerminal(page, 'cat app.yaml');
   await runInTerminal(page, 'kubectl apply -f app.yaml');
+  await expect(terminalOf(page)).toContainText('configmap/app configured');
+  await advanceBy(page, 1_000_000);
   await page.input(() => page.session.set({ overlay: 'lab-maker' }));
   await expect(page.getByRole('dialog')).toContainText(/Repair, shown as the last hint\s*upload app\.yaml/);
+  await expect(page.getByRole('checkbox', { name: 'kubectl apply -f app.yaml' })).toBeChecked();
 });
 
 test('an assignment with an invalid time limit asks for that, not for its title', async () => {
