@@ -27,12 +27,20 @@ const TASKS: readonly (readonly [lesson: string, answer: Values, mistakes: reado
       [['3', 'nginx：1.27'], /`：` is a full-width character/],
     ],
   ],
-  ['how-the-scheduler-chooses', ['0.2'], [[['200'], /cpu` is `200`\. Without `m`, that means whole CPUs/]]],
+  [
+    'how-the-scheduler-chooses',
+    ['0.2'],
+    [
+      [['200'], /cpu` is `200`\. Without `m`, that means whole CPUs/],
+      [['200M'], /`200M`\. `M` means million/],
+    ],
+  ],
   [
     'which-pods-are-mine',
     ['db', 'db'],
     [
       [['db', 'shop'], /^Rejected: `spec.*'selector' does not match template/],
+      [['数据库', '数据库'], /`数据库` contains Chinese characters/],
       [['app: db', 'app: db'], /only the value.*`app` is already/],
     ],
   ],

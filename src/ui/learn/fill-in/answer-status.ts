@@ -16,7 +16,7 @@ const quoted = (text: string): string =>
   (text.length > ERROR_LENGTH_MAX ? `${text.slice(0, ERROR_LENGTH_MAX)}…` : text).replaceAll('`', "'");
 
 /** kube-apiserver's reason, without the object or patch that it quotes first. The terminal has the whole message. */
-function refusalOf(error: string, { culprit: blank, repeatedKey }: DryRun): Text {
+function refusalOf(error: string, { culprit: blank, repeatedKey }: DryRun, values: readonly string[]): Text {
   if (repeatedKey !== undefined) return say('status.refused.key', { key: repeatedKey });
   const culprit = blank?.field;
   const field = /unrecognized type: int/.test(error)
@@ -28,6 +28,8 @@ function refusalOf(error: string, { culprit: blank, repeatedKey }: DryRun): Text
     return culprit === undefined
       ? say('status.refused.quantity')
       : say('status.refused.quantityIn', { field: culprit });
+  const chinese = values.find((value) => /\p{sc=Han}/u.test(value));
+  if (chinese !== undefined) return say('status.refused.chinese', { value: quoted(chinese) });
   const reason = error
     .replace(/^The .*? is invalid: +(?:\* )?/, '')
     .replace(/^patch: Invalid value: ".*": /, '')
@@ -35,11 +37,12 @@ function refusalOf(error: string, { culprit: blank, repeatedKey }: DryRun): Text
   return say('status.refused', { error: quoted(reason) });
 }
 
-/** A number without a unit, or memory in `m` or `M`, is valid, but not what was meant. */
+/** A number without a unit, CPU in `M`, or memory in `m` or `M`, is valid, but not what was meant. */
 function unitOf({ path = '', value = '' }: NonNullable<Text['params']>): readonly Text[] {
   const resource = /\.(cpu|memory)$/.exec(String(path))?.[1];
   if (resource === 'memory' && /^\d+m$/.test(String(value))) return [say('unit.millibytes')];
   if (resource === 'memory' && /^\d+M$/.test(String(value))) return [say('unit.megabytes')];
+  if (resource === 'cpu' && /^\d+M$/.test(String(value))) return [say('unit.megacpus')];
   return resource && /^\d+$/.test(String(value)) ? [say(`unit.${resource}`)] : [];
 }
 
@@ -82,7 +85,7 @@ export function answerStatus(
   if (phase === 'applying') return [say('status.checking')];
   if (isUnchecked) return [say('status.broken')];
   const fullWidth = fullWidthIn(values);
-  if (dryRun?.error !== undefined) return [fullWidth ?? refusalOf(dryRun.error, dryRun)];
+  if (dryRun?.error !== undefined) return [fullWidth ?? refusalOf(dryRun.error, dryRun, values)];
   const cause = causeOf(relations.find(({ broken }) => broken)?.broken, fullWidth);
   const failed = results?.find(({ passed }) => !passed);
   if (failed !== undefined) {
