@@ -1,6 +1,7 @@
 /** Registers a lesson's texts and turns its progress in a trace into story steps. */
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import { readPreset } from '../../protocol/presets.ts';
+import { dialStepOf } from '../../lessons/format/dial.ts';
 import { followLesson, type LessonProgress } from '../../lessons/format/follow-lesson.ts';
 import { hasBlanks } from '../../lessons/format/has-blanks.ts';
 import type { Lesson, LessonStep } from '../../lessons/format/lesson.ts';
@@ -56,6 +57,7 @@ function storyStepOf(lesson: Lesson, moment: LessonMoment, direction: Direction)
     isInside: detailsOf(step) !== null,
     hasEvidence: step.show.length > 0,
     asksForCard: typeof step.ask?.places === 'string',
+    hasDial: step === dialStepOf(lesson),
     position: { step: lesson.steps.indexOf(step) + 1, of: lesson.steps.length },
     // Behind a counter-world the lesson goes on: nothing ends there.
     ...(step.kind === 'end' && lesson.steps[0]?.kind === 'question' ? { ending: 'done' as const } : {}),

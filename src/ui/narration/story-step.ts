@@ -85,6 +85,8 @@ export interface LessonStoryStep extends Omit<TimedStep, keyof Caption>, Caption
   readonly hasEvidence: boolean;
   /** The step asks to click a card, so none is dimmed. */
   readonly asksForCard: boolean;
+  /** It shows the run that its dial has chosen, and not the lesson's own. */
+  readonly hasDial?: boolean;
   /** The messages that led to the step, in order. */
   readonly hops: readonly EventId[];
   /** How the motion's time on screen is divided. The first step has no motion to divide. */

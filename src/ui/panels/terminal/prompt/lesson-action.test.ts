@@ -8,5 +8,9 @@ test.each([
   ['kubectl wait --for=delete node/node-1 --timeout=15s', 2, undefined],
   ['kubectl get pods', 9, undefined],
 ])('%s in step %i of 9 is shown as %s', (text, step, shown) => {
-  expect(lessonActionOf({ text }, { step, of: 9 })?.text).toBe(shown);
+  expect(lessonActionOf({ text }, { position: { step, of: 9 } })?.text).toBe(shown);
+});
+
+test('a dial shows another run, to which the lesson’s command does not belong', () => {
+  expect(lessonActionOf({ text: '# Heal all' }, { position: { step: 2, of: 9 }, hasDial: true })).toBeNull();
 });

@@ -31,7 +31,7 @@ export function PromptLine() {
   const latest = useLatestAction();
   const hasTyped = useStore(input.store, ({ typed }) => typed.length > 0);
   const step = useStoryStep();
-  const own = latest && step?.kind === 'lesson' && !hasTyped ? lessonActionOf(latest, step.position) : latest;
+  const own = latest && step?.kind === 'lesson' && !hasTyped ? lessonActionOf(latest, step) : latest;
   const shown = preview === null && !isTyping && !isPending ? own : null;
   const isPlayed = useSessionState(
     ({ replay, player }) =>
