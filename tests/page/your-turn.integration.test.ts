@@ -52,7 +52,9 @@ test('typing previews an answer, a wrong one fails its check, and the right one 
   expect(stored()).toBeUndefined();
 
   await apply.click();
-  await expect(status).toContainText('Check failed: http://shop answers. Nothing listens on port 9000.');
+  await expect(status).toContainText(
+    'Check failed: http://shop answers. The target does not listen on port 9000.',
+  );
   await expect(picture).toContainText('Selects the 3 shop Podspassed');
   expect(stored()).toMatchObject({ spec: { ports: [{ targetPort: 9000 }] } });
   await expect(runningLesson(page)).toHaveAttribute('data-step', 'write-a-service');

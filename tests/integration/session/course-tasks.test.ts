@@ -49,7 +49,7 @@ const TASKS: readonly (readonly [lesson: string, answer: Values, mistakes: reado
     ['db', '6379'],
     [
       [['app=db', '6379'], /only the value.*`app` is already/],
-      [['db', '80'], /Nothing listens on port `80`/],
+      [['db', '80'], /The target does not listen on port `80`/],
     ],
   ],
   ['name-of-another-namespace', ['db.default.svc.cluster.local'], [[['db'], /from-bakery.*bad address/]]],
