@@ -52,7 +52,14 @@ const TASKS: readonly (readonly [lesson: string, answer: Values, mistakes: reado
       [['db', '80'], /The target does not listen on port `80`/],
     ],
   ],
-  ['name-of-another-namespace', ['db.default.svc.cluster.local'], [[['db'], /from-bakery.*bad address/]]],
+  [
+    'name-of-another-namespace',
+    ['db.default.svc.cluster.local'],
+    [
+      [['db'], /from-bakery.*bad address/],
+      [['10.96.83.100'], /is-a-name/],
+    ],
+  ],
   ['readiness-takes-a-pod-out', ['6379', '5'], [[['6379', '5s'], /periodSeconds` must be a whole number/]]],
   [
     'requests-limits-oomkilled',

@@ -130,6 +130,7 @@ steps:
     checks:
       - { text: from-default, run: "kubectl exec visitor -- nc -z -w 3 $(kubectl get deployment shop -o jsonpath='{.spec.template.spec.containers[0].env[0].value}') 6379" }
       - { text: from-bakery, run: "kubectl exec -n bakery baker -- nc -z -w 3 $(kubectl get deployment shop -o jsonpath='{.spec.template.spec.containers[0].env[0].value}') 6379" }
+      - { text: is-a-name, object: deployments.apps/default/shop, has: { spec.template.spec.containers.0.env.0.value: "db*" } }
 
   - say: by-name
     added: yes
