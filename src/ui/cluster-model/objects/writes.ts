@@ -97,13 +97,20 @@ function withoutRecoveries(writes: readonly Write[]): readonly Write[] {
   });
 }
 
+/** A change to a Node is about system Pods if it moves no others. */
+function movesOnlySystemPods(writes: readonly Write[]): boolean {
+  const [first] = writes;
+  if (first?.object.kind !== 'Node' || first.effect === 'remove') return false;
+  return writes.every(({ object }) => object.kind !== 'Pod' || isSystemObject(object));
+}
+
 /** A crash loop repeats the same statuses, and the cluster's own Pods are beside the point. */
 function withoutNoise(writes: readonly Write[]): readonly Write[] {
   const isSystem = ({ object }: Write) =>
     /^(?:Pod|EndpointSlice)$/.test(object.kind) && isSystemObject(object);
-  const isAboutSystem = writes.some(
-    ({ isOwn, object }) => isOwn && object.kind !== 'Node' && isSystemObject(object),
-  );
+  const isAboutSystem =
+    movesOnlySystemPods(writes) ||
+    writes.some(({ isOwn, object }) => isOwn && object.kind !== 'Node' && isSystemObject(object));
   // What every new namespace gets matters only if the command creates nothing else.
   const hasContents = writes.some(({ isOwn, object }) => isOwn && object.kind !== 'Namespace');
   const isFurnishing = ({ isOwn, effect, object }: Write) =>

@@ -1,0 +1,50 @@
+/** Captions and drawings stay true while parts of the cluster are broken. The tests share one cluster, in order. */
+import { expect, test } from 'vitest';
+import type { Pod } from '../../kube/types/pod.ts';
+import { textsOf } from '../diagram/testing/frame-problems.ts';
+import { translatorFor } from '../kit/i18n.ts';
+import { actionFromLine, openStoryHarness } from '../narration/story/testing/story-harness.ts';
+import { drawingFrameOf } from '../pictures/cluster/layout/form-places.ts';
+import { perform } from '../scene/testing/cases.ts';
+import { AREAS } from '../scene/testing/story-problems.ts';
+import type { DrawnStep } from '../story/stage-step.ts';
+import { SECOND_IN_US } from '../trace/hop-search.ts';
+import { actionStory } from './action-story.ts';
+
+const t = translatorFor('en');
+const harness = openStoryHarness(42, 'ha+standbys+dns');
+const { trace } = harness;
+
+/** Does not wait for the story's end. */
+function begin(line: string, seconds = 1): void {
+  harness.act(actionFromLine(line, harness.roster));
+  harness.runTo(trace.frontierUs + seconds * SECOND_IN_US);
+}
+
+function outcomeOf(line: string) {
+  const steps = actionStory(trace, perform(harness, line), t);
+  const { what, why, draw } = steps.at(-1) as DrawnStep;
+  const frame = drawingFrameOf(draw, AREAS.wide, true);
+  const items = [...frame.items, ...frame.labels];
+  return {
+    caption: `${t.say(what)} ${t.say(why)}`,
+    texts: textsOf(frame),
+    /** A label's ID is on the box around its shape. */
+    paintOf(id: string) {
+      const index = items.findIndex((item) => item.id === id);
+      return index < 0 ? undefined : items.slice(index).find(({ paint }) => paint)?.paint;
+    },
+  };
+}
+
+const podsIn = (prefix: string) =>
+  trace.objectsAt(trace.frontierUs, `pods/${prefix}`).map(({ key, object }) => ({ key, pod: object as Pod }));
+
+harness.runTo(trace.frontierUs + 5 * SECOND_IN_US);
+
+test('a taint that evicts only CoreDNS does not say that no Pod stops', () => {
+  const node = podsIn('kube-system/coredns')[0]?.pod.spec.nodeName;
+  const { caption } = outcomeOf(`kubectl taint node ${node} a=b:NoExecute`);
+  begin(`kubectl taint node ${node} a-`);
+  expect(caption).toContain('The taint eviction controller deletes');
+});
