@@ -7,6 +7,8 @@ import { actionFromLine, openStoryHarness } from '../narration/story/testing/sto
 import { drawingFrameOf } from '../pictures/cluster/layout/form-places.ts';
 import { perform } from '../scene/testing/cases.ts';
 import { AREAS } from '../scene/testing/story-problems.ts';
+import { TONES } from '../shapes/basics.ts';
+import { partId } from '../shapes/card.ts';
 import type { DrawnStep } from '../story/stage-step.ts';
 import { SECOND_IN_US } from '../trace/hop-search.ts';
 import { actionStory } from './action-story.ts';
@@ -47,4 +49,13 @@ test('a taint that evicts only CoreDNS does not say that no Pod stops', () => {
   const { caption } = outcomeOf(`kubectl taint node ${node} a=b:NoExecute`);
   begin(`kubectl taint node ${node} a-`);
   expect(caption).toContain('The taint eviction controller deletes');
+});
+
+test('a kubelet that answers with an error is not drawn as broken', () => {
+  begin('kubectl create deployment web --image=nginx:1.27 --replicas=3', 8);
+  const pod = podsIn('default/web')[0]?.pod;
+  const { paintOf } = outcomeOf(`kubectl logs --previous ${pod?.metadata.name}`);
+  const paint = paintOf(partId(`kubelet/${pod?.spec.nodeName}`));
+  expect(paint).toHaveProperty('stroke');
+  expect(paint).not.toMatchObject({ stroke: TONES.bad });
 });

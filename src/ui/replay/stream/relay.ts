@@ -73,7 +73,7 @@ export const kubeletOf = ({ node, outcome }: Pick<Relay, 'node' | 'outcome'>): S
   id: partId(`kubelet/${node}`),
   symbol: 'kubelet',
   name: 'kubelet',
-  isBroken: outcome === 'unreachable' || outcome === 'refused',
+  isBroken: outcome === 'unreachable',
 });
 
 export const runtimeOf = ({ node, runtime }: Relay): Station => ({

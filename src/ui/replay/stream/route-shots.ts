@@ -246,7 +246,7 @@ export function failureShot(stream: Stream): Shot {
             row({ justify: 'centre' }, absencePill(t('replay.stream.noContainer'), scale)),
           hasNoFile && row({ justify: 'centre' }, absencePill(absent, scale)),
         ),
-        stations: [{ ...kubeletOf(stream), isBroken: true }],
+        stations: [kubeletOf(stream)],
         reached: isUnreachable ? 0 : 1,
         path: {
           colour: TONES.bad,
