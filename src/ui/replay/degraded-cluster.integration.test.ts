@@ -12,6 +12,7 @@ import { partId } from '../shapes/card.ts';
 import type { DrawnStep } from '../story/stage-step.ts';
 import { SECOND_IN_US } from '../trace/hop-search.ts';
 import { actionStory } from './action-story.ts';
+import { storyWordsOf } from './testing/story-words.ts';
 
 const t = translatorFor('en');
 const harness = openStoryHarness(42, 'ha+standbys+dns');
@@ -58,4 +59,10 @@ test('a kubelet that answers with an error is not drawn as broken', () => {
   const paint = paintOf(partId(`kubelet/${pod?.spec.nodeName}`));
   expect(paint).toHaveProperty('stroke');
   expect(paint).not.toMatchObject({ stroke: TONES.bad });
+});
+
+test('a rollout explains why Pods that are not ready go below the limit', () => {
+  begin('kubectl create deployment broken --image=nginx:nope --replicas=2', 4);
+  const words = storyWordsOf(harness, 'kubectl set image deployment/broken nginx=nginx:1.27', {});
+  expect(words).toContain('Pods that are not ready go first');
 });

@@ -1,6 +1,6 @@
 /** A Deployment replaces its Pods. Here the order is the point, so nothing is regrouped. */
 import { keyOf, type KubeObject } from '../../../kube/json/value.ts';
-import { isPodActive } from '../../../kube/pods/pod-status.ts';
+import { isPodActive, isPodReady } from '../../../kube/pods/pod-status.ts';
 import {
   isRollingUpdate,
   maxSurge,
@@ -212,14 +212,25 @@ function isDone(deployment: Deployment, cluster: Snapshot): boolean {
   );
 }
 
+/** The controller first scales down by the Pods that are not available, so their removal may go below the limit. */
+function deletesOnlyUnready(rounds: readonly Round[]): boolean {
+  const deleted = rounds
+    .flatMap(({ writes }) => writes)
+    .filter(({ object, effect }) => object.kind === 'Pod' && (effect === 'mark' || effect === 'remove'))
+    .flatMap(({ before }) => (before && !before.metadata.deletionTimestamp ? (before as Pod) : []));
+  return deleted.length > 0 && !deleted.some(isPodReady);
+}
+
 function explanationOf(
   name: Turn | 'done' | 'more',
+  rounds: readonly Round[],
   deployment: Deployment,
   isRollback: boolean,
   cluster: Snapshot,
 ): Why {
   if (isDone(deployment, cluster)) return isRollback ? 'rollback.done' : 'rollout.done';
   if (!isRollingUpdate(deployment)) return 'rollout.recreate';
+  if (name === 'down' && deletesOnlyUnready(rounds)) return 'rollout.cleanup';
   const pods = cluster.podsOf(deployment);
   const ceiling = replicasOf(deployment) + maxSurge(deployment);
   const serves = (pod: Pod) => isPodActive(pod) && isOutdated(pod, cluster) && podStateOf(pod) === 'ready';
@@ -301,7 +312,7 @@ function show(change: Write, rounds: readonly Round[], from: number, cluster: Sn
   const reused = reusedSetOf(change, cluster);
   const params = { n: objectCountOf(writes), actor, value, ...(reused && revisionsOf(reused, cluster)) };
   const name = shown.length > 1 ? (isDone(deployment, cluster) ? 'done' : 'more') : turn;
-  const usual = explanationOf(name, deployment, reused !== undefined, cluster);
+  const usual = explanationOf(name, shown, deployment, reused !== undefined, cluster);
   const why = reused && from === 0 && isRenumbered(reused, cluster) ? 'rollback.renumber' : usual;
   const history = historyOf(deployment, rounds, cluster, t, reused ? 'version' : 'age');
   return {
