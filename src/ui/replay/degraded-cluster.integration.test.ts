@@ -66,3 +66,11 @@ test('a rollout explains why Pods that are not ready go below the limit', () => 
   const words = storyWordsOf(harness, 'kubectl set image deployment/broken nginx=nginx:1.27', {});
   expect(words).toContain('Pods that are not ready go first');
 });
+
+test('a Pod without an IP is not marked in an EndpointSlice', () => {
+  begin('kubectl cordon node-1 node-2 node-3; kubectl scale deployment web --replicas=5', 2);
+  const words = storyWordsOf(harness, 'kubectl expose deployment web --port=80', {});
+  begin('kubectl uncordon node-1 node-2 node-3', 5);
+  expect(words).toContain('|3 of 5 Ready|');
+  expect(words).not.toContain('mark the rest');
+});

@@ -87,12 +87,17 @@ export function withShownPods(reason: Reason, cluster: Snapshot, changed: readon
   const object = cluster.index.get(reason.subject);
   if (reason.rule !== 'endpoints' || object === undefined) return reason;
   const rankOf = ({ name, mark }: Entry) => 2 * Number(changed.includes(name)) + Number(mark === 'match');
-  const first = relationsFromObject(cluster.index, { key: reason.subject, object })
+  const pods = relationsFromObject(cluster.index, { key: reason.subject, object })
     .flatMap(({ to }) => (to.startsWith('pods/') && cluster.index.get<Pod>(to)) || [])
-    .filter((pod) => !isPodTerminal(pod))
-    .map(entryOf)
-    .toSorted((a, b) => rankOf(b) - rankOf(a));
-  const shown = { ...reason, saw: { first, count: first.length } };
+    .filter((pod) => !isPodTerminal(pod));
+  const first = pods.map(entryOf).toSorted((a, b) => rankOf(b) - rankOf(a));
+  // A Pod without an IP is in no EndpointSlice, so nothing marks it.
+  const unlisted = pods.filter(({ status }) => !status?.podIP).length;
+  const shown = {
+    ...reason,
+    saw: { first, count: first.length },
+    ...(unlisted > 0 && { params: { ...reason.params, unlisted } }),
+  };
   if (!publishesUnready(object, cluster)) return shown;
   const wanted = { first: [PUBLISHED, ...reason.wanted.first], count: reason.wanted.count + 1 };
   return { ...shown, wanted, params: { stage: 'published' } };
@@ -108,9 +113,10 @@ export function withDistinctPods(sum: Reason, parts: readonly Reason[]): Reason 
   );
   const first = [...new Map(pods).values()];
   const gained = sum.params?.['gained'];
+  const special = parts.find(({ params }) => params?.['stage']) ?? parts.find(({ params }) => params);
   return {
     ...sum,
     saw: { first, count: first.length },
-    params: { ...parts.find(({ params }) => params)?.params, ...(gained !== undefined && { gained }) },
+    params: { ...special?.params, ...(gained !== undefined && { gained }) },
   };
 }

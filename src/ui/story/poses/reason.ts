@@ -106,9 +106,10 @@ export const isKubeletWaiting = ({ params }: Reason): boolean =>
   WAITING_STAGES.test(String(params?.['stage']));
 
 /** The variant for a Service whose Pods are not all Ready. */
-function partlyReadyOf(reason: Reason): 'gained' | 'mixed' | 'unready' {
+function partlyReadyOf(reason: Reason): 'gained' | 'mixed' | 'unlisted' | 'unready' {
   if (matchesOf(reason.saw) === 0) return 'unready';
-  return reason.params?.['gained'] !== undefined && terminatingCountOf(reason) > 0 ? 'gained' : 'mixed';
+  if (terminatingCountOf(reason) > 0) return reason.params?.['gained'] === undefined ? 'mixed' : 'gained';
+  return reason.params?.['unlisted'] === undefined ? 'mixed' : 'unlisted';
 }
 
 const isPullFailure = ({ saw }: Reason): boolean =>
