@@ -12,6 +12,8 @@ import { partId } from '../shapes/card.ts';
 import type { DrawnStep } from '../story/stage-step.ts';
 import { SECOND_IN_US } from '../trace/hop-search.ts';
 import { actionStory } from './action-story.ts';
+import { Health } from './fault/health.ts';
+import { partsWith } from './fault/roles.ts';
 import { storyWordsOf } from './testing/story-words.ts';
 
 const t = translatorFor('en');
@@ -73,4 +75,32 @@ test('a Pod without an IP is not marked in an EndpointSlice', () => {
   begin('kubectl uncordon node-1 node-2 node-3', 5);
   expect(words).toContain('|3 of 5 Ready|');
   expect(words).not.toContain('mark the rest');
+});
+
+const health = () => new Health(trace, trace.frontierUs);
+const standby = () => partsWith(trace, 'scheduler').find((part) => !health().leads(part)) ?? '';
+
+test('a cut link of one standby is no hung replica', () => {
+  const { caption, texts } = outcomeOf(`cut ${standby()} ${health().serverFor(standby())}`);
+  begin('heal');
+  expect(caption).toContain('nothing would have to wait');
+  expect(texts.join()).not.toContain('hang');
+});
+
+test('a node that a fault of etcd cuts off is not called the place of the fault', () => {
+  const memberOf = (part: string) => health().memberOf(health().serverFor(part));
+  const used = [health().leaderOf('controllers'), health().leaderOf('scheduler')].map(memberOf);
+  const member = partsWith(trace, 'kubelet')
+    .map(memberOf)
+    .find((one) => !used.includes(one));
+  const { caption } = outcomeOf(`pause ${member}`);
+  begin('heal', 15);
+  expect(caption).toContain('only on the other nodes. The fault is in the control plane');
+});
+
+test('a new fault is not blamed for an older outage', () => {
+  begin('stop kube-proxy/node-1');
+  const { caption } = outcomeOf(`stop ${standby()}`);
+  begin('heal', 2);
+  expect(caption).toContain('already the case before this fault');
 });

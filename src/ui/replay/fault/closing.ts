@@ -62,6 +62,14 @@ function unreadyCountOf({ trace, action }: Incident, node: string, us: number): 
   return countOf(unready.map(({ key, object }) => stored(key, object)));
 }
 
+/** The usual reason for a node's outage assumes that the fault is on that node. */
+function whyOf(incident: Incident, { outage, isEarlier }: Impact, name: Named<'verdict'>): Named<'why'> {
+  const isElsewhere = outage?.need === name && outage.node !== '' && !incident.nodes.includes(outage.node);
+  if (incident.isRepair || !isElsewhere) return `${name}.end`;
+  if (isEarlier) return 'earlier.end';
+  return name === 'start' && isInPlane(incident) ? 'start.plane' : `${name}.end`;
+}
+
 function verdictShot(
   incident: Incident,
   impact: Impact,
@@ -82,7 +90,7 @@ function verdictShot(
     tone: isGood ? 'good' : isBad ? 'bad' : 'warning',
   };
   return {
-    ...caption(`${name}.end`, `${name}.end`, {
+    ...caption(`${name}.end`, whyOf(incident, impact, name), {
       node: citedNodeOf(trace, node, us),
       ...(name === 'flapped' && { unready: unreadyCountOf(incident, node, us) }),
       ...(name === 'failover' && { isApiHit: parts.some((part) => roleOf(part) === 'apiserver') }),
@@ -198,13 +206,20 @@ function withFirstObstacle(impact: Impact): Impact {
   return control && impact.outage?.need === 'schedule' ? { ...impact, outage: control } : impact;
 }
 
+/** If only one client's link is cut, the replica still serves its other clients. */
+function withoutHungClient({ link, role }: Incident, shots: readonly Shot[]): readonly Shot[] {
+  const isClientLink = link !== undefined && role !== 'apiserver' && role !== 'balancer';
+  return isClientLink ? shots.filter((shot) => !shotAbout([shot], 'hung')) : shots;
+}
+
 export function closingShot(
   incident: Incident,
   last: Impact,
   app: App | undefined,
-  shots: readonly Shot[],
+  reactions: readonly Shot[],
   t: Translate,
 ): Shot {
+  const shots = withoutHungClient(incident, reactions);
   const given = withFirstObstacle(last);
   const lanes = closingLanesOf(given, shots, t);
   const slow = shots.map(({ picture }) => picture as View).find(({ gauge }) => gauge === 'latency');

@@ -11,6 +11,8 @@ export interface Impact {
   readonly outages: readonly Outage[];
   /** The one that the story is about. */
   readonly outage: Outage | undefined;
+  /** That outage began before the fault or the repair. */
+  readonly isEarlier: boolean;
   readonly harmless: Harmless;
   readonly node: string;
   readonly faultCount: number;
@@ -40,6 +42,7 @@ export function impactOf(incident: Incident, us: number): Impact {
     us,
     outages: outages ?? [],
     outage,
+    isEarlier: outage !== undefined && !isNew(outage),
     harmless: harmlessOf(incident, us),
     node: outage?.node || (nodes[0] ?? ''),
     faultCount: trace.faultsAt(us).length,
