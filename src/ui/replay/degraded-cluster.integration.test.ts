@@ -9,6 +9,7 @@ import { perform } from '../scene/testing/cases.ts';
 import { AREAS } from '../scene/testing/story-problems.ts';
 import { TONES } from '../shapes/basics.ts';
 import { partId } from '../shapes/card.ts';
+import { podId } from '../shapes/things/pod.ts';
 import type { DrawnStep } from '../story/stage-step.ts';
 import { SECOND_IN_US } from '../trace/hop-search.ts';
 import { actionStory } from './action-story.ts';
@@ -103,4 +104,11 @@ test('a new fault is not blamed for an older outage', () => {
   const { caption } = outcomeOf(`stop ${standby()}`);
   begin('heal', 2);
   expect(caption).toContain('already the case before this fault');
+});
+
+test('the Outcome draws no live Pod on a machine that is off', () => {
+  const key = podsIn('default/broken').find(({ pod }) => pod.spec.nodeName === 'node-2')?.key ?? '';
+  begin('power-off node-2');
+  const { paintOf } = outcomeOf('kubectl scale deployment broken --replicas=4');
+  expect(paintOf(`${podId(key)}:outcome`)).toMatchObject({ isDashed: true });
 });

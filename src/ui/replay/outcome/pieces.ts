@@ -3,6 +3,7 @@ import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { type Cited } from '../../../protocol/evidence.ts';
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
+import { isOffAt } from '../../cluster-model/objects/machines.ts';
 import {
   type Box,
   type BoxOptions,
@@ -63,6 +64,8 @@ export interface NodePod extends PodLook, KeyedObject, Cited {
   readonly status: string;
   /** Its status says only that it runs. */
   readonly isRoutine?: boolean;
+  /** Its record is deleted. A Pod on a machine that is off looks the same, but has a record. */
+  readonly isGone?: boolean;
   readonly app?: string;
 }
 
@@ -187,7 +190,7 @@ export function stagePaint(stage: Stage, outcome: Outcome): Surface {
 export function podsOf(stage: Stage | undefined, outcome: Outcome): readonly NodePod[] {
   const { cluster, t } = outcome;
   const rankOf = (pod: NodePod) =>
-    Number(pod.state === 'off') -
+    Number(pod.isGone === true) -
     Number(pod.state === 'failing') -
     Number(isSame(pod, outcome.verdict.trouble));
   const all = distinct([...(stage?.pods ?? []), ...releasedPodsOf(outcome), ...outcome.path.kept]);
@@ -198,20 +201,22 @@ export function podsOf(stage: Stage | undefined, outcome: Outcome): readonly Nod
       const [pod, colour] = [latestOf({ key, object }, cluster) as Pod | undefined, cluster.colourOf(object)];
       const evidence = finalEvidenceOf({ key, object }, outcome);
       const id = idOf({ key, object });
+      const stopped = t('replay.outcome.stopped');
       if (pod === undefined)
-        return { id, key, object, evidence, colour, state: 'off', status: t('replay.outcome.stopped') };
+        return { id, key, object, evidence, colour, state: 'off', status: stopped, isGone: true };
       const { value, tone } = podStatusOf(key, pod, outcome);
       const added = ephemeralOf(pod);
       const isDebugged = added && outcome.writes.some(addsEphemeral);
       const status = isDebugged ? `+ ${added.name}` : value;
       const state = tone === 'bad' ? 'failing' : podStateOf(pod);
+      const isOff = state === 'ready' && isOffAt(cluster.trace, cluster.us, pod.spec.nodeName ?? '');
       return {
         id,
         key,
         object: pod,
         evidence,
         colour,
-        state,
+        state: isOff ? 'off' : state,
         status,
         isRoutine: state === 'ready' && !isDebugged,
       };
@@ -220,10 +225,10 @@ export function podsOf(stage: Stage | undefined, outcome: Outcome): readonly Nod
 }
 
 /** Its ID differs from the steps', so that it appears again when its kubelet starts it. */
-export const podOptions = ({ id, key, state, status, evidence }: NodePod): BoxOptions => ({
+export const podOptions = ({ id, key, isGone, status, evidence }: NodePod): BoxOptions => ({
   id: `${podId(id)}:outcome`,
   evidence,
-  ...(state !== 'off' && { target: podTarget(key, status) }),
+  ...(!isGone && { target: podTarget(key, status) }),
 });
 
 export function blocksBox(pods: readonly NodePod[], size: number, width: number): Child {
