@@ -112,3 +112,13 @@ test('the Outcome draws no live Pod on a machine that is off', () => {
   const { paintOf } = outcomeOf('kubectl scale deployment broken --replicas=4');
   expect(paintOf(`${podId(key)}:outcome`)).toMatchObject({ isDashed: true });
 });
+
+test('a node port is not open on every node while one is off', () => {
+  const words = storyWordsOf(
+    harness,
+    'kubectl expose deployment web --name=outer --port=80 --type=NodePort',
+    {},
+  );
+  expect(words).toContain('Only 2 nodes get the rules for port');
+  expect(words).not.toMatch(/Every node now|any node’s/);
+});

@@ -11,3 +11,12 @@ export const workersFirst = (nodes: readonly { readonly object: unknown }[]): re
     }))
     .sort((a, b) => a.rank - b.rank || compareNames(a.name, b.name))
     .map(({ name }) => name);
+
+/** Whether the names include each of these Nodes that is not in the control plane. */
+export const hasAllWorkers = (
+  names: readonly string[],
+  nodes: readonly { readonly object: unknown }[],
+): boolean =>
+  nodes
+    .map(({ object }) => object as Node)
+    .every((node) => isControlPlane(node) || names.includes(node.metadata.name ?? ''));

@@ -1,8 +1,7 @@
 /** Who acted on a command's write, for the second line of its Outcome's caption. */
-import type { Node } from '../../../kube/types/node.ts';
 import { type Fact, fact } from '../../../protocol/cited-text.ts';
 import { allOf, observedAll } from '../../../protocol/evidence.ts';
-import { isControlPlane } from '../../../scheduling/nodes.ts';
+import { hasAllWorkers } from '../../cluster-model/nodes/workers-first.ts';
 import type { Path, Stage } from './path.ts';
 import { isPod, type Result } from './result.ts';
 
@@ -13,18 +12,13 @@ const STAGES_MAX = 4;
 const inSentence = (name: string): string =>
   name.replace(/^(?:Garbage|Root|Token|Taint)\b/, (word) => word.toLowerCase());
 
-const hasAllWorkers = (names: readonly string[], { index }: Result['cluster']): boolean =>
-  index
-    .list<Node>('nodes')
-    .every(({ object }) => isControlPlane(object) || names.includes(object.metadata.name ?? ''));
-
 function sentenceOf(
   { place, names, note, hops, pods = [], rules, nodes = [], isDns }: Stage,
   { cluster, t }: Result,
 ): string {
   const [name = '', other] = names;
   if (rules)
-    return hasAllWorkers(nodes, cluster)
+    return hasAllWorkers(nodes, cluster.index.list('nodes'))
       ? t(`replay.outcome.chain.${rules.isRemoved ? 'remove' : 'sync'}`)
       : '';
   if (place !== 'nodes')

@@ -1,10 +1,11 @@
 /** kube-proxy turns an EndpointSlice into forwarding rules. */
 import { jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
 import type { EndpointSlice, Service } from '../../../kube/types/service.ts';
-import { countOf, fact, type Fact } from '../../../protocol/cited-text.ts';
+import { type Caption, countOf, fact, type Fact } from '../../../protocol/cited-text.ts';
 import { observed, stored } from '../../../protocol/evidence.ts';
 import { nodeNameOfPart } from '../../narration/captions/caption-names.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
+import { hasAllWorkers } from '../../cluster-model/nodes/workers-first.ts';
 import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
@@ -115,20 +116,15 @@ export function proxyMotions(
   const rules: Motion = { atUs, writes: [], nodeWork: workOf('rules', service, slice.object, synced), show };
   if (nodePort === undefined) return [rules];
   const isPending = awaitsBalancer(trace.objectAt(key, untilUs)?.object as Service | undefined);
-  const what = nodePort === openPort ? 'nodePort.kept' : 'nodePort';
-  return [
-    rules,
-    {
-      ...rules,
-      nodeWork: workOf(isPending ? 'pendingBalancer' : 'nodePort', service, slice.object, synced),
-      show: (cluster) => ({
-        ...show(cluster),
-        ...caption(what, isPending ? 'nodePort.pending' : 'nodePort', {
-          nodePort: fact(nodePort, stored(key, service)),
-        }),
-      }),
-    },
-  ];
+  const nodeWork = workOf(isPending ? 'pendingBalancer' : 'nodePort', service, slice.object, synced);
+  const captionOf = ({ index }: Snapshot): Caption => {
+    const variables = { nodePort: fact(nodePort, stored(key, service)) };
+    if (!hasAllWorkers(nodeWork.nodes, index.list('nodes')))
+      return caption('nodePort.some', 'nodePort.some', { ...variables, count: nodeCountOf(synced) });
+    const what = nodePort === openPort ? 'nodePort.kept' : 'nodePort';
+    return caption(what, isPending ? 'nodePort.pending' : 'nodePort', variables);
+  };
+  return [rules, { ...rules, nodeWork, show: (cluster) => ({ ...show(cluster), ...captionOf(cluster) }) }];
 }
 
 /** For one Service that the command creates or changes, or that it deletes while the Pods stay. */
