@@ -122,3 +122,17 @@ test('a node port is not open on every node while one is off', () => {
   expect(words).toContain('Only 2 nodes get the rules for port');
   expect(words).not.toMatch(/Every node now|any node’s/);
 });
+
+test('the deleted Node of a machine that is off has no kubelet', () => {
+  const { texts, paintOf } = outcomeOf('kubectl delete node node-2');
+  expect(texts).toContain(t('canvas.fault.power-off'));
+  expect(paintOf('agent:node-2')).toBeUndefined();
+});
+
+test('the deleted Node of a removed machine has no kubelet', () => {
+  harness.act({ kind: 'remove-machine', machine: 'node-3' });
+  harness.runTo(trace.frontierUs + SECOND_IN_US);
+  const words = storyWordsOf(harness, 'kubectl delete node node-3', {});
+  expect(words).toContain('not registered');
+  expect(words).not.toContain('kubelet still runs');
+});

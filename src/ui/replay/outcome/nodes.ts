@@ -2,7 +2,7 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import { workersFirst } from '../../cluster-model/nodes/workers-first.ts';
-import { isRemovedAt } from '../../cluster-model/objects/machines.ts';
+import { isRemovedAt, isSilentAt } from '../../cluster-model/objects/machines.ts';
 import { counted, observedAll, stored } from '../../../protocol/evidence.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER, text, wrapped } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, type Size } from '../../diagram/geometry.ts';
@@ -32,7 +32,7 @@ import { ANCHORS, type Sketch } from '../../shapes/sketch.ts';
 import { nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
 import { closedPod, podInk } from '../../shapes/things/pod.ts';
-import { foldedNodeView } from '../../story/poses/nodes.ts';
+import { faultNoteOf, foldedNodeView } from '../../story/poses/nodes.ts';
 import { wrapCode } from '../parts/output.ts';
 import { linesBox } from '../parts/lines-box.ts';
 import { titleOf } from '../parts/title.ts';
@@ -211,7 +211,7 @@ const cordonMark = (name: string, { cluster }: Outcome, size: number): Child =>
 
 /** Only its icon, if the words have no room. */
 function faultMark(name: string, { cluster, t }: Outcome, width: number): Child {
-  const note = foldedNodeView(cluster, name, () => false, t).notes.find((one) => one.icon === 'fault');
+  const note = faultNoteOf(name, cluster, t);
   if (note === undefined) return false;
   const whole = noteBox(note, 13);
   return whole.width <= width ? whole : icon('fault', 20, TONES.bad);
@@ -345,10 +345,12 @@ function closedNode(
   if (unregisteredOf(outcome).includes(name)) {
     const remains = !isRemovedAt(cluster.trace, cluster.us, name);
     const note = t(remains ? 'replay.outcome.machine' : 'replay.outcome.noMachine');
+    const fault = remains && faultMark(name, outcome, inner);
     return column(
       { ...nodeShape(name), padding: PADDING, gap: 6 },
       nodeTitle(name, scale.label, { lettersMax: 10 }),
-      remains && agentBox(name, 'kubelet', 14),
+      fault && row({}, fault),
+      !isSilentAt(cluster.trace, cluster.us, name) && agentBox(name, 'kubelet', 14),
       linesBox(note, inner, { size: scale.label, isBold: true }, { max: 3 }),
     );
   }

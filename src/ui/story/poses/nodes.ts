@@ -22,6 +22,7 @@ import { barrierOf, IMPLIED_TAINT, shortTaintText } from './marks.ts';
 import type { Staging } from './motion.ts';
 import type { NodeView, Note, PodState, PodView, Trail } from '../../shapes/poses/pose.ts';
 import { isFailing } from '../../cluster-model/objects/effect.ts';
+import { isRemovedAt } from '../../cluster-model/objects/machines.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { hasRunningContainer, isOutdated, statusTextOf } from './fields.ts';
 import { fullNameOf, nameOf, shortLabels } from './names.ts';
@@ -67,23 +68,28 @@ export const barriersOf = (node: KubeObject, t: Translate): readonly Note[] =>
     ...(!text.endsWith(':PreferNoSchedule') && { icon: 'barrier' }),
   }));
 
-function notesOf(node: KubeObject, cluster: Snapshot, t: Translate): readonly Note[] {
-  const { trace, us } = cluster;
-  const { name = '' } = node.metadata;
+/** What is wrong with a machine, whether or not it has a Node. */
+export function faultNoteOf(name: string, { trace, us }: Snapshot, t: Translate): Note | undefined {
   const { fault } = nodeStateAt(t, trace, us, {
     name,
     kubelet: `kubelet/${name}`,
     runtime: `containerd/${name}`,
     proxy: `kube-proxy/${name}`,
   });
-  if (fault === '' && cluster.isGone(`nodes/${name}`))
-    return [
-      { text: t('stage.unregistered'), tone: 'warning' },
-      { text: t('stage.stillRuns'), tone: 'good' },
-    ];
+  return fault === '' ? undefined : { text: fault, tone: 'bad', icon: 'fault' };
+}
+
+function notesOf(node: KubeObject, cluster: Snapshot, t: Translate): readonly Note[] {
+  const { name = '' } = node.metadata;
+  const fault = faultNoteOf(name, cluster, t);
+  if (!fault && cluster.isGone(`nodes/${name}`)) {
+    const unregistered: Note = { text: t('stage.unregistered'), tone: 'warning' };
+    if (isRemovedAt(cluster.trace, cluster.us, name)) return [unregistered];
+    return [unregistered, { text: t('stage.stillRuns'), tone: 'good' }];
+  }
   const { word } = nodeView(node);
   return [
-    ...(fault === '' ? [] : [{ text: fault, tone: 'bad', icon: 'fault' } as const]),
+    ...(fault ? [fault] : []),
     ...(word === 'Ready' ? [] : [{ text: word, tone: 'bad' } as const]),
     ...barriersOf(node, t),
   ];
