@@ -136,3 +136,10 @@ test('the deleted Node of a removed machine has no kubelet', () => {
   expect(words).toContain('not registered');
   expect(words).not.toContain('kubelet still runs');
 });
+
+test('etcd is drawn as broken once it has no quorum', () => {
+  begin('stop etcd-1');
+  begin('stop etcd-2');
+  const { paintOf } = outcomeOf('kubectl get pods --request-timeout=2s');
+  expect(paintOf('etcd')).toMatchObject({ stroke: TONES.bad });
+});

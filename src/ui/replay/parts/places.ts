@@ -4,6 +4,7 @@ import { appOf, isSystemObject } from '../../../kube/relations/app.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { type Cited, counted } from '../../../protocol/evidence.ts';
+import { etcdMembersViewAt } from '../../cluster-model/components/etcd-members.ts';
 import { isKubeletUnreachable, partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { APISERVER } from '../../cluster-model/components/topology.ts';
 import { workersFirst } from '../../cluster-model/nodes/workers-first.ts';
@@ -107,6 +108,13 @@ export function isDown({ trace, us }: Snapshot, component: string): boolean {
   return parts.length > 0 && parts.every((part) => ![null, 'slow'].includes(partFaultOn(trace, us, part)));
 }
 
+/** True if etcd has no majority. An election does not count, because it ends by itself. */
+export function lacksQuorum({ trace, us }: Snapshot): boolean {
+  const members = trace.parts().filter((part) => part.startsWith('etcd'));
+  const { canWrite, isElecting } = etcdMembersViewAt(trace, us, members);
+  return members.length > 0 && !canWrite && !isElecting;
+}
+
 /** Of the ways to be down, the one that the user has called "stop". */
 export const isStopped = ({ trace, us }: Snapshot, component: string): boolean =>
   trace.parts().every((part) => !part.startsWith(component) || partFaultOn(trace, us, part) === 'stop');
@@ -139,7 +147,7 @@ function foldedEtcd({ cluster, etcdNote, sheets }: Places, { isNarrow }: Sketch)
     0,
     SHEETS_MAX,
   );
-  const options = { id: 'etcd', isBroken: isDown(cluster, 'etcd') };
+  const options = { id: 'etcd', isBroken: lacksQuorum(cluster) };
   return foldedBox(
     'etcd',
     'etcd',

@@ -16,7 +16,7 @@ import { gateBox, GATES } from '../../shapes/control-plane/apiserver.ts';
 import { ANCHORS, type Sketch } from '../../shapes/sketch.ts';
 import { nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
-import { citeNodes, foldedBox, isDown, nodeLine, nodeNamesOf } from '../parts/places.ts';
+import { citeNodes, foldedBox, isDown, lacksQuorum, nodeLine, nodeNamesOf } from '../parts/places.ts';
 import { absencePill, passedGates } from '../parts/trails.ts';
 import { drawPath, type Path, type Stop } from './path.ts';
 import { type ShownRecord, smallRecord, type Station, stationBox } from './pieces.ts';
@@ -126,7 +126,7 @@ function laneBox(stations: readonly Station[], sketch: Sketch, options: BoxOptio
 }
 
 function etcdBox({ cluster, records = [], absent, rooms }: Stage, { scale, isNarrow }: Sketch): Box {
-  const isBroken = isDown(cluster, 'etcd');
+  const isBroken = lacksQuorum(cluster);
   if (isNarrow || (records.length === 0 && absent === undefined))
     return folded('etcd', 'etcd', isBroken, { grow: 0 });
   return etcdPanel(
