@@ -57,7 +57,7 @@ import {
   WORKLOAD,
 } from './result.ts';
 import { deedOf, isResult, resultOf } from './deed.ts';
-import { awaitsStoppedControllers } from './unreconciled.ts';
+import { awaitsStoppedControllers, uncollectedOwnersOf, unreleasingOwnersOf } from './unreconciled.ts';
 
 export type VerdictKind = 'succeeded' | 'failed' | 'waiting' | 'ongoing';
 
@@ -504,6 +504,22 @@ function ephemeralVerdict({ writes, cluster, t }: Result): Judgement | undefined
   };
 }
 
+/** It has no trouble, because the path would then stop at a dependent's own controller or kubelet. */
+function uncollectedVerdict(first: Trouble | undefined, result: Result): Judgement | undefined {
+  const owners = uncollectedOwnersOf(result);
+  if (owners.length === 0 || (first && first.name !== 'controllersDown')) return undefined;
+  const dependents = owners.flatMap(({ object }) => result.cluster.dependentsOf(object));
+  const left = countOf(dependents.map(({ key, object }) => stored(key, object)));
+  const variables = { ...variablesOf(owners, result), left };
+  return {
+    kind: 'waiting',
+    headline: result.t('replay.outcome.is.uncollected', valuesOf(variables)),
+    message: '',
+    caption: ['outcome.uncollected', 'outcome.uncollected', variables],
+    concerns: dependents.map(({ key }) => key),
+  };
+}
+
 function judgementOf(subjects: readonly KeyedObject[], result: Result): Judgement {
   const { command, writes } = result;
   const [first, ...rest] = troublesOf(subjects, result);
@@ -516,6 +532,8 @@ function judgementOf(subjects: readonly KeyedObject[], result: Result): Judgemen
     const hasWaited = refusal.code === 0 && refusal.atUs > lastUs + PROMPT_IN_US;
     if (!hasWaited || first === undefined) return refused(refusal, command, result);
   }
+  const uncollected = uncollectedVerdict(first, result);
+  if (uncollected) return uncollected;
   return first ? troubled([first, ...rest], subjects, result) : succeeded(subjects, result);
 }
 
@@ -543,7 +561,7 @@ function evidenceOf(
 }
 
 export function verdictOf(result: Result): Verdict {
-  const subjects = subjectsOf(result);
+  const subjects = distinct([...subjectsOf(result), ...unreleasingOwnersOf(result)]);
   const judgement = judgementOf(subjects, result);
   return { ...judgement, evidence: evidenceOf(judgement, subjects, result) };
 }

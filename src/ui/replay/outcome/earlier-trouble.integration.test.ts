@@ -1,0 +1,47 @@
+/** Verdicts in a cluster that already has a fault or a broken app. The cases share it, in this order. */
+import { expect, test } from 'vitest';
+import { textsOf } from '../../diagram/testing/frame-problems.ts';
+import { translatorFor } from '../../kit/i18n.ts';
+import { actionFromLine, openStoryHarness } from '../../narration/story/testing/story-harness.ts';
+import { drawingFrameOf } from '../../pictures/cluster/layout/form-places.ts';
+import { perform } from '../../scene/testing/cases.ts';
+import { AREAS, storyProblems } from '../../scene/testing/story-problems.ts';
+import type { DrawnStep } from '../../story/stage-step.ts';
+import { actionStory } from '../action-story.ts';
+
+const t = translatorFor('en');
+const harness = openStoryHarness(42, 'standard');
+
+/** Does not wait for the end of a story, which takes minutes after a fault. */
+function prepare(line: string, seconds = 2): void {
+  harness.act(actionFromLine(line, harness.roster));
+  harness.runTo(harness.trace.frontierUs + seconds * 1_000_000);
+}
+
+/** The caption, the picture and the ending of the last step. */
+function endOf(line: string): string {
+  const steps = actionStory(harness.trace, perform(harness, line), t).slice(-1);
+  const { what, why, draw, ending } = steps[0] as DrawnStep;
+  expect.soft(storyProblems(steps, t)).toEqual([]);
+  const texts = textsOf(drawingFrameOf(draw, AREAS.wide, true));
+  return [t.say(what), t.say(why), ...texts, `[${ending}]`].join(' | ');
+}
+
+prepare('kubectl create deployment web --image=nginx:1.27 --replicas=3', 10);
+
+test('stopped controllers release no Pod, scale nothing and collect no garbage', () => {
+  prepare(
+    'kubectl create deployment held --image=nginx:1.27; kubectl create deployment old --image=nginx:1.27',
+    5,
+  );
+  prepare('kubectl rollout pause deployment/held');
+  prepare('stop kube-controller-manager');
+  for (const [line, end] of [
+    ['scale deployment held --replicas=2', /^Deployment held waits until kube-controller-manager/],
+    ['label pod -l app=held tier=front', /\[done\]$/],
+    ['label pod -l app=held app=x --overwrite', /^ReplicaSet \S+ waits until kube-controller-manager/],
+    ['delete deployment held', /^Deployment held is deleted, but 1 dependent remains.*\[waits\]$/],
+    ['delete rs -l app=old', /^ReplicaSet \S+ is deleted, but 1 dependent remains.*\[waits\]$/],
+  ] as const)
+    expect.soft(endOf(`kubectl ${line}`)).toMatch(end);
+});
