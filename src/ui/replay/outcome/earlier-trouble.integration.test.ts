@@ -29,6 +29,25 @@ function endOf(line: string): string {
 
 prepare('kubectl create deployment web --image=nginx:1.27 --replicas=3', 10);
 
+test('a stopped component is blamed, and not the Pods from before the command', () => {
+  prepare(
+    'kubectl create deployment bad --image=nginx:nope; kubectl create deployment worse --image=nginx:nope',
+  );
+  prepare('kubectl create deployment big --image=nginx:1.27 --replicas=0');
+  prepare(
+    'kubectl set resources deployment big --requests=cpu=64; kubectl scale deployment big --replicas=1',
+    5,
+  );
+  prepare('stop kube-scheduler');
+  for (const line of ['set image deployment/bad nginx=nginx:1.27', 'scale deployment big --replicas=2'])
+    expect.soft(endOf(`kubectl ${line}`)).toMatch(/^Pod \S+ stays Pending until the scheduler is back/);
+  prepare('stop kube-controller-manager');
+  expect
+    .soft(endOf('kubectl set image deployment/worse nginx=nginx:1.27'))
+    .toMatch(/^Deployment worse waits until kube-controller-manager is back/);
+  prepare('heal', 20);
+});
+
 test('stopped controllers release no Pod, scale nothing and collect no garbage', () => {
   prepare(
     'kubectl create deployment held --image=nginx:1.27; kubectl create deployment old --image=nginx:1.27',

@@ -154,6 +154,9 @@ const PROMPT_IN_US = 500_000;
 /** The user asked for these states, or they are no fault. */
 const INTENDED = /^(?:Paused|Suspended|Released|InsufficientPods)$|SchedulingDisabled/;
 
+const isWritten = ({ key }: KeyedObject, { writes }: Result): boolean =>
+  writes.some((one) => one.key === key);
+
 function deletionTroubleOf({ key, object }: KeyedObject, { cluster }: Result): Trouble['name'] {
   if (isStranded(cluster.trace, key, cluster.us)) return 'stranded';
   return object.metadata.finalizers?.length ? 'finalizer' : 'ongoing';
@@ -170,15 +173,15 @@ const isUnheard = (pod: Pod, { cluster: { trace, us } }: Result): boolean =>
 
 function podTroubleOf(entry: KeyedObject, result: Result): Trouble['name'] | undefined {
   const pod = entry.object as Pod;
-  const isOver = pod.status?.phase === 'Failed' && !result.writes.some(({ key }) => key === entry.key);
+  const isOver = pod.status?.phase === 'Failed' && !isWritten(entry, result);
   if (pod.metadata.deletionTimestamp) return deletionTroubleOf(entry, result);
   if (pod.status?.phase === 'Succeeded' || isOver) return undefined;
   if (isFailing(pod)) return 'failing';
   if (newRestartsOf(entry, result) > 0) return 'restarted';
+  if (awaitsStoppedScheduler(pod, result)) return 'schedulerDown';
   if (isUnschedulable(pod)) return awaitsClaim(pod) ? 'unbound' : 'unschedulable';
   if (isUnheard(pod, result)) return 'unheard';
   if (isPodReady(pod)) return undefined;
-  if (awaitsStoppedScheduler(pod, result)) return 'schedulerDown';
   return pod.status?.phase === 'Running' ? 'unready' : 'ongoing';
 }
 
@@ -235,15 +238,23 @@ function troubleNameOf(entry: KeyedObject, result: Result): Trouble['name'] | un
   return waitOf(entry, word, result);
 }
 
+const isOutage = ({ name }: Trouble): boolean => name === 'schedulerDown' || name === 'controllersDown';
+
+/** Another trouble explains the result better: a stopped component comes before a Pod that the story has left alone. */
+function isSecondary(trouble: Trouble, all: readonly Trouble[], result: Result): boolean {
+  return isPod(trouble) && !isOutage(trouble) && !isWritten(trouble, result) && all.some(isOutage);
+}
+
 function troublesOf(subjects: readonly KeyedObject[], result: Result): readonly Trouble[] {
   const order = Object.keys(TROUBLES);
-  return subjects
-    .flatMap((entry) => {
-      const name = troubleNameOf(entry, result);
-      const word = entry.object.metadata.deletionTimestamp ? 'Terminating' : objectStatus(entry.object)?.word;
-      return name ? [{ ...entry, name, reason: word ?? '' }] : [];
-    })
-    .toSorted((a, b) => order.indexOf(a.name) - order.indexOf(b.name));
+  const all = subjects.flatMap((entry) => {
+    const name = troubleNameOf(entry, result);
+    const word = entry.object.metadata.deletionTimestamp ? 'Terminating' : objectStatus(entry.object)?.word;
+    return name ? [{ ...entry, name, reason: word ?? '' }] : [];
+  });
+  const rankOf = (one: Trouble) =>
+    order.indexOf(one.name) + (isSecondary(one, all, result) ? order.length : 0);
+  return all.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
 /** The latest warning about an object, or else its latest Event. */
