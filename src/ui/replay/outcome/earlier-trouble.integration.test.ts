@@ -29,6 +29,17 @@ function endOf(line: string): string {
 
 prepare('kubectl create deployment web --image=nginx:1.27 --replicas=3', 10);
 
+test('the status of a Pod whose kubelet is silent says nothing about a new image', () => {
+  const pinned = `--overrides='{"spec":{"nodeName":"node-2"}}'`;
+  prepare(`kubectl run good --image=nginx:1.27 ${pinned}; kubectl run typo --image=nginx:nope ${pinned}`, 5);
+  prepare('stop kubelet/node-2');
+  for (const name of ['good', 'typo'])
+    expect
+      .soft(endOf(`kubectl set image pod/${name} ${name}=nginx:1.26`))
+      .toMatch(`Pod ${name} is on a node whose kubelet does not respond.`);
+  prepare('heal', 5);
+});
+
 test('a stopped component is blamed, and not the Pods from before the command', () => {
   prepare(
     'kubectl create deployment bad --image=nginx:nope; kubectl create deployment worse --image=nginx:nope',

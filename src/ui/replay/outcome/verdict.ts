@@ -1,5 +1,5 @@
 /** Judges a command by what the API says at the end of its story. */
-import type { Condition, KubeObject } from '../../../kube/json/value.ts';
+import { type Condition, jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
 import { isPodActive, isPodReady, isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
@@ -167,20 +167,26 @@ const awaitsStoppedScheduler = ({ spec }: Pod, { cluster }: Result): boolean =>
   (spec.schedulerName ?? 'default-scheduler') === 'default-scheduler' &&
   isDown(cluster, 'kube-scheduler');
 
-/** A Ready Pod outlives its kubelet, but not its machine. */
-const isUnheard = (pod: Pod, { cluster: { trace, us } }: Result): boolean =>
-  (isPodReady(pod) ? isOffAt : isSilentAt)(trace, us, pod.spec.nodeName ?? '');
+/** A Ready Pod outlives its kubelet, but not its machine. Only the kubelet can apply a new spec. */
+function isUnheard(pod: Pod, { cluster: { trace, us }, writes }: Result): boolean {
+  if (isPodTerminal(pod)) return false;
+  const before = writes.find(
+    ({ isOwn, object }) => isOwn && object.metadata.uid === pod.metadata.uid,
+  )?.before;
+  const isChanged = before !== undefined && !jsonEqual(specOf(before), specOf(pod));
+  return (isPodReady(pod) && !isChanged ? isOffAt : isSilentAt)(trace, us, pod.spec.nodeName ?? '');
+}
 
 function podTroubleOf(entry: KeyedObject, result: Result): Trouble['name'] | undefined {
   const pod = entry.object as Pod;
   const isOver = pod.status?.phase === 'Failed' && !isWritten(entry, result);
   if (pod.metadata.deletionTimestamp) return deletionTroubleOf(entry, result);
   if (pod.status?.phase === 'Succeeded' || isOver) return undefined;
+  if (isUnheard(pod, result)) return 'unheard';
   if (isFailing(pod)) return 'failing';
   if (newRestartsOf(entry, result) > 0) return 'restarted';
   if (awaitsStoppedScheduler(pod, result)) return 'schedulerDown';
   if (isUnschedulable(pod)) return awaitsClaim(pod) ? 'unbound' : 'unschedulable';
-  if (isUnheard(pod, result)) return 'unheard';
   if (isPodReady(pod)) return undefined;
   return pod.status?.phase === 'Running' ? 'unready' : 'ongoing';
 }
