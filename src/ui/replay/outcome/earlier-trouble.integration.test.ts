@@ -29,6 +29,15 @@ function endOf(line: string): string {
 
 prepare('kubectl create deployment web --image=nginx:1.27 --replicas=3', 10);
 
+test('a drain waits for a budget', () => {
+  prepare('kubectl create pdb web --selector=app=web --min-available=3');
+  expect
+    .soft(endOf('kubectl drain node-1 --pod-selector=app=web'))
+    .toMatch(/^The drain waits: a PodDisruptionBudget blocks 1 eviction.*Not finished: 1 Pod/);
+  harness.act({ kind: 'interrupt', session: 't1' });
+  prepare('kubectl delete pdb web; kubectl uncordon node-1');
+});
+
 test('the status of a Pod whose kubelet is silent says nothing about a new image', () => {
   const pinned = `--overrides='{"spec":{"nodeName":"node-2"}}'`;
   prepare(`kubectl run good --image=nginx:1.27 ${pinned}; kubectl run typo --image=nginx:nope ${pinned}`, 5);

@@ -78,6 +78,18 @@ function quoteOf(errors: readonly Printed[]): string {
   return line.slice(Math.max(0, line.indexOf('no matches for kind')));
 }
 
+/** At this instant, a drain is still retrying evictions, and only budgets have refused them. */
+export function awaitsBudget(command: Command, us: number): boolean {
+  const drains = command.runs.filter((run) => run.command === 'kubectl drain');
+  const rejections = rejectionsOf(command);
+  return (
+    (command.exit?.atUs ?? Number.POSITIVE_INFINITY) > us &&
+    drains.some(({ exitCode, hasFailed }) => exitCode === undefined || !hasFailed) &&
+    rejections.length > 0 &&
+    rejections.every(({ refusal }) => refusal?.kind === 'budget')
+  );
+}
+
 export function refusalOf(command: Command): Refusal | undefined {
   const { runs, output } = command;
   const rejections = rejectionsOf(command);

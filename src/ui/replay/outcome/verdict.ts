@@ -37,7 +37,7 @@ import type { Culprit } from '../parts/culprit.ts';
 import { type Fact, factsOf, isCordoned } from './facts.ts';
 import { crashLoopWordingOf, pendingCaptionOf, stuckRolloutOf } from './impact.ts';
 import { gapsOf } from './gaps.ts';
-import { type Refusal, refusalOf } from './refusal.ts';
+import { awaitsBudget, type Refusal, refusalOf } from './refusal.ts';
 import {
   containersOf,
   distinct,
@@ -499,6 +499,25 @@ function refused(refusal: Refusal, command: Command, result: Result): Judgement 
   };
 }
 
+/** A replacement that does not become ready may be what keeps the budget used up. */
+function blocked(refusal: Refusal, troubles: readonly Trouble[], command: Command, { t }: Result): Judgement {
+  const n = countOf(refusal.rejections.map(({ evidence }) => evidence));
+  const pods = troubles.filter(({ name }) =>
+    /^(?:failing|unbound|unschedulable|unready|schedulerDown)$/.test(name),
+  );
+  const reasons = pods
+    .slice(0, 1)
+    .map(({ name, object, reason }) => t(`replay.outcome.is.${name}`, { name: titleOf(object), reason }));
+  return {
+    kind: 'waiting',
+    headline: sentences([t('replay.outcome.is.blocked', { n: n.value }), ...reasons], t),
+    message: refusal.message,
+    caption: ['outcome.blocked', 'outcome.blocked', { n }],
+    concerns: [...pods.map(({ key }) => key), `commands/${command.prompt.id}`],
+    refusal,
+  };
+}
+
 /** `kubectl debug` is judged by the container that it adds, however the Pod's own are doing. */
 function ephemeralVerdict({ writes, cluster, t }: Result): Judgement | undefined {
   const write = writes.find((one) => one.isOwn && addsEphemeral(one));
@@ -539,11 +558,13 @@ function uncollectedVerdict(first: Trouble | undefined, result: Result): Judgeme
 
 function judgementOf(subjects: readonly KeyedObject[], result: Result): Judgement {
   const { command, writes } = result;
-  const [first, ...rest] = troublesOf(subjects, result);
+  const troubles = troublesOf(subjects, result);
+  const [first, ...rest] = troubles;
   const refusal = command && refusalOf(command);
   const debugged = ephemeralVerdict(result);
   if (debugged && (!refusal || debugged.trouble)) return debugged;
   if (command && refusal) {
+    if (awaitsBudget(command, result.cluster.us)) return blocked(refusal, troubles, command, result);
     const lastUs = writes.findLast(({ isOwn }) => isOwn)?.event.atUs ?? 0;
     // A command that waits for its objects fails because they do.
     const hasWaited = refusal.code === 0 && refusal.atUs > lastUs + PROMPT_IN_US;
