@@ -49,6 +49,15 @@ test('the status of a Pod whose kubelet is silent says nothing about a new image
   prepare('heal', 5);
 });
 
+test('a Pod that was already stranded does not hold up a Deployment', () => {
+  prepare('stop kubelet/node-2');
+  prepare('kubectl cordon node-2');
+  prepare('kubectl delete pod -l app=web --field-selector=spec.nodeName=node-2 --wait=false', 5);
+  expect.soft(endOf('kubectl scale deployment web --replicas=4')).toMatch(/4 of 4 Pods are ready.*\[done\]$/);
+  prepare('heal', 5);
+  prepare('kubectl uncordon node-2');
+});
+
 test('a stopped component is blamed, and not the Pods from before the command', () => {
   prepare(
     'kubectl create deployment bad --image=nginx:nope; kubectl create deployment worse --image=nginx:nope',

@@ -157,8 +157,17 @@ const INTENDED = /^(?:Paused|Suspended|Released|InsufficientPods)$|SchedulingDis
 const isWritten = ({ key }: KeyedObject, { writes }: Result): boolean =>
   writes.some((one) => one.key === key);
 
-function deletionTroubleOf({ key, object }: KeyedObject, { cluster }: Result): Trouble['name'] {
-  if (isStranded(cluster.trace, key, cluster.us)) return 'stranded';
+/** A Deployment does not wait for a Pod that was stranded before the command, unless it recreates its Pods. */
+function isLeftBehind(entry: KeyedObject, result: Result): boolean {
+  const { cluster, writes } = result;
+  const owner = cluster.ownersOf(entry.object)[1]?.object;
+  if (owner?.kind !== 'Deployment' || (owner as Deployment).spec.strategy?.type === 'Recreate') return false;
+  return !isWritten(entry, result) && isStranded(cluster.trace, entry.key, writes[0].request.atUs);
+}
+
+function deletionTroubleOf(entry: KeyedObject, result: Result): Trouble['name'] | undefined {
+  const [{ key, object }, { trace, us }] = [entry, result.cluster];
+  if (isStranded(trace, key, us)) return isLeftBehind(entry, result) ? undefined : 'stranded';
   return object.metadata.finalizers?.length ? 'finalizer' : 'ongoing';
 }
 
