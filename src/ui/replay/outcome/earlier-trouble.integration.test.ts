@@ -93,3 +93,9 @@ test('stopped controllers release no Pod, scale nothing and collect no garbage',
   ] as const)
     expect.soft(endOf(`kubectl ${line}`)).toMatch(end);
 });
+
+test('a list marks the count that stopped controllers leave out of date', () => {
+  expect(endOf('kubectl get deployment web')).not.toMatch('is down, so');
+  prepare('kubectl delete $(kubectl get pods -l app=web -o name | head -1)', 5);
+  expect(endOf('kubectl get deployments')).toMatch(/kube-controller-manager is down, so.*out of date/);
+});

@@ -31,6 +31,7 @@ import type { Command } from '../command/command.ts';
 import { isDown } from '../parts/places.ts';
 import type { Named } from '../parts/texts.ts';
 import { titleOf } from '../parts/title.ts';
+import { hasLostPods, readyCountOf } from '../read/ready-count.ts';
 import { AUTOSCALER_TROUBLES, autoscalerTroubleOf } from './autoscaler.ts';
 import { type Cause, causeOf, eventsOf } from './cause.ts';
 import type { Culprit } from '../parts/culprit.ts';
@@ -222,18 +223,6 @@ function waitOf(entry: KeyedObject, word: string, { cluster }: Result): Trouble[
     return isDown(cluster, 'kube-controller-manager') ? 'controllersDown' : 'ongoing';
   return isPropagated(trace, entry.key, us) ? 'propagating' : 'unpropagated';
 }
-
-/** Only its controller updates a workload's status, so without one the Pods themselves are counted. */
-function readyCountOf(object: KubeObject, cluster: Snapshot): number | undefined {
-  const isStale =
-    WORKLOAD.test(object.kind) && object.kind !== 'Job' && isDown(cluster, 'kube-controller-manager');
-  if (!isStale || isKarmadaControlPlane(cluster.trace, cluster.us)) return objectStatus(object)?.ready;
-  return cluster.podsOf(object).filter((pod) => isPodActive(pod) && isPodReady(pod)).length;
-}
-
-/** Its status still counts Pods that are no longer ready. */
-const hasLostPods = (object: KubeObject, cluster: Snapshot): boolean =>
-  (readyCountOf(object, cluster) ?? 0) < (objectStatus(object)?.ready ?? 0);
 
 const isUnreconciled = (entry: KeyedObject, result: Result): boolean =>
   hasLostPods(entry.object, result.cluster) || awaitsStoppedControllers(entry, result);

@@ -27,7 +27,16 @@ import { documentContents } from './document.ts';
 import { kindsContents, reportContents } from './groups.ts';
 import { SECTION } from './lines.ts';
 import { listContents } from './list.ts';
-import { hasError, isCutOff, isDecoded, nodeOf, originOf, type Reading, sheetsOf } from './reading.ts';
+import {
+  hasError,
+  hasStaleCounts,
+  isCutOff,
+  isDecoded,
+  nodeOf,
+  originOf,
+  type Reading,
+  sheetsOf,
+} from './reading.ts';
 import { countOfRecords, ENCODED, isUnhealthy } from './records.ts';
 import { requestLabelOf } from './request-step.ts';
 import { callsOf, kindsOf } from './sources.ts';
@@ -187,7 +196,7 @@ export function answerDrawing(read: Reading): Drawing {
     contents: (room) => withBlame(read, room, isSectioned ? documentContents : CONTENTS[form]),
   };
   return (sketch) => {
-    if (stale.length === 0 || sketch.area.width < 1000) {
+    if (stale.length === 0 || hasStaleCounts(read) || sketch.area.width < 1000) {
       const etcdNote = absencePill(t('replay.noWrite'), { ...sketch.scale, label: 13 });
       drawAnswer(sketch, { ...answer, etcdNote });
       return;

@@ -15,6 +15,7 @@ import {
   emptySourceOf,
   findsNoLine,
   hasError,
+  hasStaleCounts,
   isDecoded,
   lacksNamespace,
   missingReleaseOf,
@@ -120,6 +121,7 @@ function whatOf(read: Reading): Named<'what'> {
   const isWhole = /^(?:yaml|json)$/.test(format);
   return firstOf<Named<'what'>>(
     [
+      [hasStaleCounts(read), 'read.staleCount'],
       [stale.length > 0, 'read.stale'],
       [lines.length === 0 && run.file !== '', 'read.saved'],
       [lines.length === 0 && run.isSubstituted, 'read.substituted'],
@@ -154,6 +156,7 @@ function whyOf(read: Reading): Named<'why'> {
   const isAboutOthers = found.length > 0 && found.every(({ kind }) => kind !== 'Event');
   return firstOf<Named<'why'>>(
     [
+      [hasStaleCounts(read), 'read.staleCount'],
       [read.stale.length > 0, 'read.stale'],
       [client.value === 'helm', 'read.helm'],
       [terminal.lines.some(({ hasSecret }) => hasSecret), 'read.secret'],

@@ -22,6 +22,7 @@ import { formatOf, searchOf, terminalOf } from '../parts/processing.ts';
 import { answeredAtUs, citedClientOf } from '../parts/shot.ts';
 import type { Terminal } from '../parts/terminal.ts';
 import { isDocument, keyedDocument, keyedRows, keyedSections, revisionIn, withoutSecrets } from './lines.ts';
+import { hasLostPods } from './ready-count.ts';
 import { addressCountOf, isUnhealthy } from './records.ts';
 import { rankedReport } from './report.ts';
 import { selectionOf } from './selection.ts';
@@ -70,7 +71,7 @@ export interface Reading extends ReadRequest {
   readonly unsent: string;
   /** A line that comes from one record has its key, and one that comes from several their resource. */
   readonly terminal: Terminal;
-  /** The keys of the records that still look healthy, because their node cannot report. */
+  /** The keys of the records that still look healthy, because their node or their controller cannot report. */
   readonly stale: readonly string[];
 }
 
@@ -146,6 +147,22 @@ export const emptySourceOf = ({ sources: [, ...related] }: Reading): Source | un
 
 const healthyWordOf = ({ object }: KeyedObject): string | undefined =>
   /Running$|^Ready$/.exec(objectStatus(object)?.word ?? '')?.[0];
+
+/** The READY cell of a workload whose status still counts Pods that it has lost. */
+function staleCountOf(
+  { key, object }: KeyedObject,
+  lines: readonly OutputLine[],
+  cluster: Snapshot,
+): string | undefined {
+  if (!hasLostPods(object, cluster)) return undefined;
+  const { ready, desired } = objectStatus(object) ?? {};
+  const cells = lines.find((line) => line.key === key && line.isRow)?.text.split(/ {2,}/);
+  return cells?.find((cell) => cell === `${ready}/${desired}`);
+}
+
+/** Its stale records are workloads, which are on no node. */
+export const hasStaleCounts = ({ stale, focus }: Reading): boolean =>
+  focus.returned.some(({ key, object }) => stale.includes(key) && nodeOf(object) === '');
 
 /** What kubectl prints for a value that the record should have, and lacks. */
 function placeholderOf(object: KubeObject): string | undefined {
@@ -299,7 +316,9 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
   const focus = history ?? sources[0];
   const stale = new Map(
     focus.returned.flatMap((one) => {
-      const text = isCutOff(cluster, nodeOf(one.object)) && healthyWordOf(one);
+      const text = isCutOff(cluster, nodeOf(one.object))
+        ? healthyWordOf(one)
+        : staleCountOf(one, lines, cluster);
       return text && lines.some(({ key }) => key === one.key) ? [[one.key, text] as const] : [];
     }),
   );
