@@ -58,6 +58,14 @@ test('a Pod that was already stranded does not hold up a Deployment', () => {
   prepare('kubectl uncordon node-2');
 });
 
+test('a ready endpoint on a machine without power cannot answer', () => {
+  prepare('power-off node-3');
+  expect
+    .soft(endOf('kubectl expose deployment web --port=80'))
+    .toMatch(/^Service web lists \d Pods? that cannot answer.*\[waits\]$/);
+  prepare('heal', 15);
+});
+
 test('a stopped component is blamed, and not the Pods from before the command', () => {
   prepare(
     'kubectl create deployment bad --image=nginx:nope; kubectl create deployment worse --image=nginx:nope',

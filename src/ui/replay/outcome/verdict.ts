@@ -51,6 +51,8 @@ import {
   isPod,
   latestOf,
   newRestartsOf,
+  nodeOf,
+  podsBehind,
   remainingClaimsOf,
   type Result,
   subjectsOf,
@@ -554,6 +556,33 @@ function uncollectedVerdict(first: Trouble | undefined, result: Result): Judgeme
   };
 }
 
+/** The Service and its rules are in place, so the path is complete. */
+function deadEndpointsVerdict(
+  subjects: readonly KeyedObject[],
+  { cluster, t }: Result,
+): Judgement | undefined {
+  for (const service of subjects.filter(({ object }) => hasSelector(object))) {
+    const dead = distinct(
+      cluster.dependentsOf(service.object).flatMap(({ object }) => podsBehind(object, cluster)),
+    )
+      .filter(({ object }) => isPodActive(object as Pod) && isPodReady(object as Pod))
+      .filter((pod) => isOffAt(cluster.trace, cluster.us, nodeOf(pod)));
+    if (dead.length === 0) continue;
+    const variables = {
+      name: fact(titleOf(service.object), stored(service.key, service.object)),
+      n: countOf(dead.map(({ key, object }) => stored(key, object))),
+    };
+    return {
+      kind: 'waiting',
+      headline: t('replay.outcome.is.deadEndpoints', valuesOf(variables)),
+      message: '',
+      caption: ['outcome.deadEndpoints', 'outcome.deadEndpoints', variables],
+      concerns: dead.map(({ key }) => key),
+    };
+  }
+  return undefined;
+}
+
 function judgementOf(subjects: readonly KeyedObject[], result: Result): Judgement {
   const { command, writes } = result;
   const troubles = troublesOf(subjects, result);
@@ -570,7 +599,8 @@ function judgementOf(subjects: readonly KeyedObject[], result: Result): Judgemen
   }
   const uncollected = uncollectedVerdict(first, result);
   if (uncollected) return uncollected;
-  return first ? troubled([first, ...rest], subjects, result) : succeeded(subjects, result);
+  if (first) return troubled([first, ...rest], subjects, result);
+  return deadEndpointsVerdict(subjects, result) ?? succeeded(subjects, result);
 }
 
 /** The objects that were judged, the decisive one first, and what the command reported. */
