@@ -29,6 +29,14 @@ function endOf(line: string): string {
 
 prepare('kubectl create deployment web --image=nginx:1.27 --replicas=3', 10);
 
+test('a rollout that is past its deadline is stuck, and its old Pods serve', () => {
+  prepare('kubectl create deployment late --image=nginx:1.27', 5);
+  prepare(`kubectl patch deployment late -p '{"spec":{"progressDeadlineSeconds":5}}'`);
+  prepare('kubectl set image deployment/late nginx=nginx:nope', 10);
+  expect.soft(endOf('kubectl rollout pause deployment/late')).toMatch(/^The rollout of late is stuck/);
+  prepare('kubectl delete deployment late');
+});
+
 test('a drain waits for a budget', () => {
   prepare('kubectl create pdb web --selector=app=web --min-available=3');
   expect

@@ -246,8 +246,12 @@ function troubleNameOf(entry: KeyedObject, result: Result): Trouble['name'] | un
 
 const isOutage = ({ name }: Trouble): boolean => name === 'schedulerDown' || name === 'controllersDown';
 
-/** Another trouble explains the result better: a stopped component comes before a Pod that the story has left alone. */
+/** Another trouble explains the result better. */
 function isSecondary(trouble: Trouble, all: readonly Trouble[], result: Result): boolean {
+  // The deadline only reports that a rollout is stuck, and its Pods say why.
+  if (trouble.reason === 'ProgressDeadlineExceeded' && trouble.name === 'broken')
+    return all.some((one) => isPod(one) && result.cluster.ownersOf(one.object)[1]?.key === trouble.key);
+  // A stopped component comes before a Pod that the story has left alone.
   return isPod(trouble) && !isOutage(trouble) && !isWritten(trouble, result) && all.some(isOutage);
 }
 
