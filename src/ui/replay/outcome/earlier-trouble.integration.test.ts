@@ -29,6 +29,11 @@ function endOf(line: string): string {
 
 prepare('kubectl create deployment web --image=nginx:1.27 --replicas=3', 10);
 
+test('a Pod that never started has no containers to stop', () => {
+  prepare('kubectl run never --image=nginx:nope; kubectl create configmap never', 5);
+  expect(endOf('kubectl delete pod,configmap never')).toMatch('No container had started');
+});
+
 test('a rollout that is past its deadline is stuck, and its old Pods serve', () => {
   prepare('kubectl create deployment late --image=nginx:1.27', 5);
   prepare(`kubectl patch deployment late -p '{"spec":{"progressDeadlineSeconds":5}}'`);

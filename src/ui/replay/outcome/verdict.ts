@@ -25,7 +25,7 @@ import { isKarmadaControlPlane, isPropagated } from '../../narration/story/karma
 import { accountOf } from '../../story/motions/sender.ts';
 import { awaitsClaim } from '../../story/motions/waiting-claims.ts';
 import { changesTemplate } from '../../story/motions/write-caption.ts';
-import { endpointsOf, specOf } from '../../story/poses/fields.ts';
+import { endpointsOf, hasEverStarted, specOf } from '../../story/poses/fields.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Command } from '../command/command.ts';
 import { isDown } from '../parts/places.ts';
@@ -424,7 +424,9 @@ function explanationOf(facts: readonly Fact[], { writes, cluster }: Result): Nam
   const isStopped = writes.some(
     ({ effect, request }) => effect === 'remove' && request.from.startsWith('kubelet/'),
   );
-  return isStopped ? 'outcome.stopped' : 'outcome.path';
+  if (!isStopped) return 'outcome.path';
+  const hasStarted = distinct(writes.filter(isPod)).some(({ object }) => hasEverStarted(object));
+  return hasStarted ? 'outcome.stopped' : 'outcome.unstarted';
 }
 
 /** A fact about health is the result of what the command did. Any other fact is a sentence of its own. */
