@@ -35,7 +35,7 @@ function run(
 
 test('npm test refuses an unknown stage and lists the stages', () => {
   const { status, stderr } = run(['scripts/check/test.ts', 'static', 'lesons']);
-  expect(stderr).toContain('There is no stage "lesons". The stages are conformance, static, vitest,');
+  expect(stderr).toContain('There is no stage "lesons". The stages are conformance, labs, static,');
   expect(status).toBe(2);
 });
 
