@@ -5,6 +5,7 @@ import { followStorage } from '../../storage/follow-storage.ts';
 import architectureFile from './architecture.playlist.yaml?raw';
 import { readPlaylist, writePlaylist } from './playlist-file.ts';
 import type { Playlist } from './playlist.ts';
+import { followEdit } from './run.ts';
 
 const KEY = 'kube-orrery.playlists';
 
@@ -90,6 +91,8 @@ export function savePlaylist(playlist: Playlist, wantedId?: string): void {
   const id = wantedId === undefined || BUILT_IN_FILES.has(wantedId) ? newId() : wantedId;
   const { entries, undoable } = library.getState();
   const index = entries.findIndex((entry) => entry.id === id);
+  const before = entries.find((entry) => entry.id === wantedId);
+  if (before !== undefined) followEdit(before.playlist, playlist);
   library.setState({
     entries: index < 0 ? [...entries, { id, playlist }] : entries.with(index, { id, playlist }),
     selected: id,

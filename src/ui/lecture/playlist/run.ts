@@ -1,6 +1,7 @@
 /** The playlist that is being presented, and the place in it. Both survive a reload of the tab. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { jsonEqual } from '../../../kube/json/value.ts';
 import type { TranslatableText } from '../../kit/i18n.ts';
 import { useSessionState } from '../../session/hooks.ts';
 import { showsCluster } from '../../session/place.ts';
@@ -149,6 +150,17 @@ export function presentPlaylist(
   if (!showsCluster(session.state)) void goTo(session, { kind: 'lecture' });
   if (session.state.presenting === null) togglePresenting(session);
   return goToItem(session, { playlist, sinceMs }, index);
+}
+
+/** Carries an edit over to the run of that playlist, which stays at its item if that has only moved. */
+export function followEdit(before: Playlist, playlist: Playlist): void {
+  const { run } = store.getState();
+  if (run === null || !jsonEqual(run.playlist, before)) return;
+  const moved = playlist.items.findIndex((item) => jsonEqual(item, run.item));
+  const isInPlace = moved < 0 || jsonEqual(playlist.items[run.index], run.item);
+  const index = isInPlace ? Math.min(run.index, playlist.items.length - 1) : moved;
+  const item = playlist.items[index];
+  setRun(item === undefined ? null : { ...run, playlist, index, item });
 }
 
 export const endPlaylist = (): void => setRun(null);
