@@ -1,7 +1,7 @@
 /** One line of a playlist's outline. */
 import { CornerDownRight, TriangleAlert } from 'lucide-react';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
-import { type Translate, useText } from '../../kit/i18n.ts';
+import { type TextCode, type Translate, useText } from '../../kit/i18n.ts';
 import { useLesson } from '../../lesson-state/current-lesson.ts';
 import { itemLabel } from './item-title.ts';
 import css from './playlist-sheet.module.css';
@@ -32,6 +32,11 @@ function labelsOf(
   };
 }
 
+function flagOf({ isAdvice, replacement }: ItemNotice): TextCode {
+  if (isAdvice === true) return 'playlist.unanswered';
+  return replacement ? 'playlist.changed' : 'playlist.broken';
+}
+
 interface Props {
   readonly playlist: Playlist;
   readonly item: PlaylistItem;
@@ -59,7 +64,7 @@ export function ItemRow({ playlist, item, index, notice, isSelected, onSelect }:
       {notice ? (
         <span className={css.flag}>
           <TriangleAlert size={14} aria-hidden />
-          {t(notice.replacement ? 'playlist.changed' : 'playlist.broken')}
+          {t(flagOf(notice))}
         </span>
       ) : (
         <span>{detail}</span>

@@ -88,6 +88,24 @@ test('steps in the wrong order, which the editor can save, are opened and flagge
   expect(notice && translatorFor('en').say(notice.text)).toContain('(2) comes before the first step (8)');
 });
 
+test('an item that ends before its question is answered is flagged, unless the lesson continues', async () => {
+  const part = (from: string, to: string): PlaylistItem => ({
+    kind: 'lesson',
+    lesson: 'first-pod',
+    from,
+    to,
+    minutes: 1,
+    notes: '',
+  });
+  const noticesOf = async (...items: readonly PlaylistItem[]) =>
+    (await findItemNotices({ title: '', items })).map(
+      (notice) => notice && translatorFor('en').say(notice.text),
+    );
+  expect(await noticesOf(part('', 'who-starts-it'))).toEqual([expect.stringContaining('question in step 4')]);
+  expect(await noticesOf(part('', 'who-starts-it'), part('node-chosen', ''))).toEqual([null, null]);
+  expect(await noticesOf(part('', 'who-chose-the-node'))).toEqual([null]);
+});
+
 test('opening a playlist twice adds it once, and editing the built-in one makes a copy', async () => {
   const before = library.getState().entries;
   await importPlaylist('a', FILE);

@@ -55,6 +55,8 @@ export const findBrokenReferences = ({ items }: Playlist): Promise<readonly (Bro
 
 export interface ItemNotice {
   readonly text: TranslatableText;
+  /** The item plays as it is, but the teacher may not want that. */
+  readonly isAdvice?: boolean;
   /** Set if the item still plays: the same item, with the steps that are shown instead. */
   readonly replacement?: PlaylistItem;
 }
@@ -77,11 +79,38 @@ async function findReplacedSteps(item: ItemOf<'lesson'>): Promise<ItemNotice | n
   return { replacement, text: { code: 'playlist.changed.step', params: { step, ...range } } };
 }
 
+/** The earliest step that can show the answer to a step's question. */
+function answerIndexOf({ steps }: Lesson, index: number): number {
+  const { ask, kind } = steps[index] ?? {};
+  if (!ask) return index;
+  if (ask.at !== '') return steps.findIndex(({ text }) => text === ask.at);
+  return kind === 'check' ? index : index + 1;
+}
+
+/** A later item of the same lesson may show the answer. */
+async function findUnansweredQuestion(
+  item: ItemOf<'lesson'>,
+  later: readonly PlaylistItem[],
+): Promise<ItemNotice | null> {
+  const lesson = await loadAnyLesson(item.lesson);
+  if (lesson === undefined) return null;
+  if (later.some((other) => other.kind === 'lesson' && other.lesson === item.lesson)) return null;
+  const [first, last] = stepRangeOf(item, lesson);
+  const index = lesson.steps.findIndex((_, i) => i >= first && i <= last && answerIndexOf(lesson, i) > last);
+  if (index < 0) return null;
+  const params = { question: index + 1 };
+  return { isAdvice: true, text: { code: 'playlist.unanswered.step', params } };
+}
+
+async function findItemNotice(
+  item: PlaylistItem,
+  later: readonly PlaylistItem[],
+): Promise<ItemNotice | null> {
+  const reference = await findBrokenReference(item);
+  if (reference !== null || item.kind !== 'lesson') return reference;
+  return (await findReplacedSteps(item)) ?? findUnansweredQuestion(item, later);
+}
+
 /** What the teacher should know before presenting. One entry per item. */
 export const findItemNotices = ({ items }: Playlist): Promise<readonly (ItemNotice | null)[]> =>
-  Promise.all(
-    items.map(
-      async (item) =>
-        (await findBrokenReference(item)) ?? (item.kind === 'lesson' ? findReplacedSteps(item) : null),
-    ),
-  );
+  Promise.all(items.map((item, i) => findItemNotice(item, items.slice(i + 1))));
