@@ -94,7 +94,7 @@ export class Transcript {
 
   #command(line: string, session: string): CommandRow {
     const terminal = this.#hasTwoTerminals ? Number(session.slice(1)) : undefined;
-    return { kind: 'command', line: shownCommandOf(line.replace(/ # solution$/, '')), terminal, output: [] };
+    return { kind: 'command', line: shownCommandOf(line), terminal, output: [] };
   }
 
   #described(action: Exclude<LessonAction, { readonly kind: 'kubectl' }>): Row {

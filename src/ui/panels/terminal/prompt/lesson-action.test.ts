@@ -6,6 +6,7 @@ test.each([
   ['kubectl delete pod db; sleep 10; kubectl get pvc', 2, 'kubectl delete pod db; kubectl get pvc'],
   ["kubectl run a -- sh -c 'date; sleep 5; exit 1'", 2, "kubectl run a -- sh -c 'date; sleep 5; exit 1'"],
   ['kubectl wait --for=delete node/node-1 --timeout=15s', 2, undefined],
+  ['kubectl apply -f shop.yaml # solution', 2, 'kubectl apply -f shop.yaml'],
   ['kubectl get pods', 9, undefined],
 ])('%s in step %i of 9 is shown as %s', (text, step, shown) => {
   expect(lessonActionOf({ text }, { position: { step, of: 9 } })?.text).toBe(shown);
