@@ -4,7 +4,7 @@ topic: workloads
 exams: [cka/troubleshooting, ckad/deployment]
 after: [rolling-update, kube-proxy-stopped]
 asks: [errors-at-each-deploy, lose-none]
-keywords: 502 503 SIGTERM preStop terminationGracePeriodSeconds graceful shutdown zero downtime Deployment
+keywords: 502 503 SIGTERM SIGQUIT preStop terminationGracePeriodSeconds graceful shutdown zero downtime Deployment
 terms: [term-sigterm, term-endpoint-removal, term-prestop, term-grace-period]
 commands:
   - kubectl get endpointslices --watch

@@ -58,7 +58,7 @@ function factsOf(
     [`EndpointSlice: ${t('compare.lost.notReady', { name })}`, awayAtUs],
     ...proxies.map(({ node, writtenAtUs }) => [t('compare.lost.written', { node }), writtenAtUs] as const),
     ...(preStop === '' ? [] : [[`kubelet: preStop ${preStop}`, turnedAtUs] as const]),
-    ['kubelet: SIGTERM', termAtUs],
+    [`kubelet: ${t('compare.lost.signal')}`, termAtUs],
     [`${name}: ${t('compare.lost.exit')}`, exitAtUs],
   ];
 }

@@ -89,9 +89,10 @@ function Kubelet({ chains, axis, us, isBrief }: ChainsProps) {
   const { preStop, turnedAtUs, termAtUs, exitAtUs, askedAtUs } = chains.ending;
   const at = (instantUs: number) => positionOnAxis(axis, instantUs - askedAtUs);
   const waitEndUs = Math.min(termAtUs, us);
-  const reached = [termAtUs <= us ? 'SIGTERM' : '', exitAtUs <= us ? t('compare.lost.exit') : ''].filter(
-    Boolean,
-  );
+  const reached = [
+    termAtUs <= us ? t('compare.lost.signal') : '',
+    exitAtUs <= us ? t('compare.lost.exit') : '',
+  ].filter(Boolean);
   const words = (isBrief && preStop !== '' ? reached.slice(-1) : reached).join(', ');
   return (
     <ChartRow icon={HeartPulse} name="kubelet">

@@ -295,7 +295,7 @@ function drawFork(sketch: Sketch, scene: Scene): void {
   const hasHook = ending.preStop !== '' || reading.has('with:preStop');
   const hook =
     hasHook && pill(TONES.warning, scale, ending.preStop === '' ? t('form.termination.noHook') : 'preStop');
-  const signal = ending.termAtUs <= us && pill(INK, scale, 'SIGTERM');
+  const signal = ending.termAtUs <= us && pill(INK, scale, t('form.termination.signal'));
   const label = (hook || signal) && column({ gap: 1, align: 'centre' }, hook, signal);
   connect(sketch, ...paths.signal, { ...second, id: 'fork:signal', evidence: fork.signal, label });
   const sheet = sketch.rectOf(record);
