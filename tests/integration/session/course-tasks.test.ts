@@ -107,6 +107,20 @@ test.each(TASKS)('%s', async (id, right, mistakes) => {
   await vi.waitFor(() => expect(moments().at(-1)?.step.text).not.toBe(until));
 });
 
+test('a stuck rollout is also repaired by another image that works', async () => {
+  await loadCatalog('en');
+  const lesson = (await openLesson('rolling-update')) as Lesson;
+  const { session, played } = await runLesson(lesson, 'step', { until: 'way-out' });
+  await session.act({
+    kind: 'kubectl',
+    session: 't1',
+    line: 'kubectl set image deploy/shop shop=nginx:1.29',
+  });
+  await session.waitForFrontier(session.playhead.us + 60_000_000);
+  const { moments } = played.reading.progress(session.wholeTrace);
+  expect(moments.find(({ step }) => step.text === 'rolled-back')?.names['image']).toBe('nginx:1.29');
+});
+
 test('stepping on from the last step of a lesson shows no banner', async () => {
   const { session } = await runLesson((await openLesson('it-comes-back')) as Lesson, 'step');
   session.playhead.step(1, 'storyStep');

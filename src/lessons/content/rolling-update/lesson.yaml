@@ -116,9 +116,11 @@ steps:
 
   - say: rolled-back
     numbered: no
+    # Any image that works ends the task, not only the previous one.
     until:
       object: deployments.apps/default/shop
-      has: { spec.template.spec.containers.0.image: "nginx:1.28", status.updatedReplicas: 3, status.readyReplicas: 3, status.replicas: 3 }
+      has: { status.updatedReplicas: 3, status.readyReplicas: 3, status.replicas: 3 }
+    names: { image: spec.template.spec.containers.0.image }
     subjects: ["rollout:deployments.apps/default/shop"]
 
   - say: back-again
