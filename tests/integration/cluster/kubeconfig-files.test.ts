@@ -37,6 +37,17 @@ it('the documented steps give a new user a context in ~/.kube/config', () => {
   expect(type('mv ~/.kube/config old; kubectl get pods')).toContain(REFUSED);
 });
 
+it('an exported $KUBECONFIG applies to later commands, until it is unset', () => {
+  const { type } = terminal('nodes-1+single-cp');
+  type('cp ~/.kube/config own; export KUBECONFIG=~/own');
+  type('kubectl config set-context --current --namespace=shop');
+  expect(type('kubectl get pods')).toContain('in shop namespace');
+  type('export KUBECONFIG=/nope');
+  expect(type('kubectl get pods')).toContain(REFUSED);
+  type('unset KUBECONFIG');
+  expect(type('kubectl get pods')).toContain('in default namespace');
+});
+
 describe('in a kubeadm cluster', () => {
   const { type } = withJane('kubeadm-1+single-cp');
   const AS_JANE = 'kubectl --kubeconfig jane.conf';
