@@ -4,7 +4,7 @@ import type { Text } from '../../../protocol/text.ts';
 import type { RootCause } from '../../chain.ts';
 import { looksLikeError } from '../../evidence/log-quote.ts';
 import { causeAt, excerpt, linkAt, unknownCauseAt } from '../../findings.ts';
-import { fullWidthAdvice } from '../../full-width.ts';
+import { fullWidthAdvice, imageNameAdvice } from '../../full-width.ts';
 import type { Finding } from '../../rule.ts';
 import { isForgotten, type Snapshot, type TerminalCommand } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
@@ -62,7 +62,7 @@ function causeOf({ key, line, calls, exit }: TerminalCommand, error: string): Ro
   const isNotice = results.some((one) => one.kind === 'not-simulated' && error.startsWith(one.notice ?? ''));
   const message = excerpt(error, 200);
   if (isNotice || kinds.some((kind) => GAPS.has(kind))) return causeAt(key, text('cause.command-gap'));
-  const typo = fullWidthAdvice(line, error);
+  const typo = fullWidthAdvice(line, error) ?? imageNameAdvice(line, calls);
   if (typo !== undefined) return causeAt(key, typo);
   const connection = connectionCauseOf(results);
   if (connection !== undefined) return causeAt(key, connection);
