@@ -50,7 +50,7 @@ export interface AlertHistory {
   readonly notice?: MetricsNotice;
 }
 
-const isAbout = (labels: MetricLabels, target: string): boolean =>
+export const isAbout = (labels: MetricLabels, target: string): boolean =>
   target.startsWith('pods/')
     ? target.endsWith(`${labels['namespace'] ? `/${labels['namespace']}` : ''}/${labels['pod']}`)
     : target.endsWith(`/${labels['instance']}`) && target.startsWith(`${labels['job']}/`);
@@ -69,6 +69,9 @@ function* detailsOf<Kind extends 'prometheus' | 'alertmanager'>(
   }
 }
 
+export const noticesAt = (trace: TraceWindow, alertmanager: string, us: number): readonly MetricsNotice[] =>
+  viewStateDetailOf(trace.viewStateAt(alertmanager, us), 'alertmanager')?.notices ?? [];
+
 function noticeOf(
   trace: TraceWindow,
   part: string,
@@ -78,7 +81,11 @@ function noticeOf(
 ): MetricsNotice | undefined {
   for (const { detail } of detailsOf(trace, part, 'alertmanager', fromUs, us)) {
     const notice = detail.notices.find(({ labels, isMuted }) => !isMuted && isAbout(labels, target));
-    if (notice) return notice;
+    if (notice === undefined) continue;
+    // A silence that begins during group_wait still holds the notification back.
+    const atTurn = noticesAt(trace, part, Math.min(us, notice.toldAtUs));
+    const own = atTurn.filter(({ labels }) => isAbout(labels, target));
+    return own.length > 0 && own.every(({ isMuted }) => isMuted) ? undefined : notice;
   }
   return undefined;
 }

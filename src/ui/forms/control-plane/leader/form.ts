@@ -76,6 +76,19 @@ function leaseAt({ trace }: Reading, key: string, us: number): LeaseState | unde
   };
 }
 
+/** A Lease also changes hands when its holder releases it, or when someone edits or deletes it. */
+function hasExpired(reading: Reading, key: string, { holder, durationInSeconds }: LeaseState): boolean {
+  const { trace, sinceUs, us } = reading;
+  const history = trace.objectHistory(key);
+  const index = history.findIndex(
+    ({ atUs }) => atUs > sinceUs && atUs <= us && leaseAt(reading, key, atUs)?.holder !== holder,
+  );
+  const [last, next] = [history[index - 1], history[index]];
+  return (
+    last !== undefined && next !== undefined && next.atUs - last.atUs >= durationInSeconds * SECOND_IN_US
+  );
+}
+
 interface Replica {
   readonly part: string;
   readonly machine: string;
@@ -96,6 +109,7 @@ function leaseBox(
   const shareOf = ({ leftInSeconds, durationInSeconds }: LeaseState) =>
     clamp(leftInSeconds / durationInSeconds);
   const hasChanged = before.holder !== now.holder;
+  const isExpired = hasChanged && hasExpired(reading, key, before);
   const isBare = reading.has('hide:time');
   return row(
     {
@@ -134,7 +148,7 @@ function leaseBox(
         { gap: scale.gap },
         hasChanged &&
           text(before.holder, { size: scale.subject, colour: QUIET, isMono: true, isStruck: true }),
-        hasChanged && bold(t('form.leader.expired'), scale.label, TONES.bad),
+        isExpired && bold(t('form.leader.expired'), scale.label, TONES.bad),
         row(
           {
             padding: [2, scale.gap],
@@ -144,7 +158,7 @@ function leaseBox(
           code(now.holder, scale.subject, GROUND),
         ),
       ),
-      hasChanged &&
+      isExpired &&
         bold(t('form.leader.waited', { seconds: before.durationInSeconds }), scale.label, TONES.warning),
     ),
   );

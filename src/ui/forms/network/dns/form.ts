@@ -43,7 +43,7 @@ import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
 import { floorTitle, panel, titleRow } from '../../parts/panels.ts';
 import { foldPods, type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { servicePaper } from '../../parts/records.ts';
-import { forwardedBy, namespaceIn, rulesEvidenceOf, selectedBy } from '../service.ts';
+import { forwardedBy, namespaceIn, rulesEvidenceOf, selectedBy, slicesOf } from '../service.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawAsked, drawSource, hasClusterIp, kernelRule } from '../../parts/traffic.ts';
 import { ANCHORS, cueOf, type Sketch, type Turn } from '../../../shapes/sketch.ts';
@@ -56,6 +56,7 @@ interface Target extends Cited {
   readonly service: Service;
   readonly colour: string;
   readonly endpointCount: number;
+  readonly hasRecord: boolean;
   /** The one that answered the client, if one did. */
   readonly pod: FormPod | undefined;
   readonly folded: readonly FormPod[];
@@ -97,6 +98,13 @@ function answeredOf({ trace, us, key }: Reading): Connection | undefined {
   return connection?.outcome === 'answered' ? connection : undefined;
 }
 
+/** The records of a headless Service are its ready endpoints. */
+const hasRecord = (reading: Reading, service: Service): boolean =>
+  service.spec.clusterIP !== 'None' ||
+  slicesOf(reading, service).some(({ object }) =>
+    object.endpoints?.some(({ conditions }) => conditions?.ready !== false),
+  );
+
 /** The Service among the subjects, or else the one that the lookup found or might have meant. */
 function targetOf(
   reading: Reading,
@@ -126,6 +134,7 @@ function targetOf(
     evidence: stored(key, service),
     service,
     colour: pod?.colour ?? cluster.colourOf(service),
+    hasRecord: hasRecord(reading, service),
     endpointCount: forwardedBy({ ...reading, key }, '')?.length ?? 0,
     pod: pod && { ...pod, name: (folded.length === 0 && pod.app) || pod.name, app: '', isSubject: false },
     folded,
@@ -424,7 +433,7 @@ export const dnsForm = defineForm(declaration, (reading) => {
               scale,
               titleRow('dns', 'CoreDNS', scale),
               SPACER,
-              target && recordBox(target, scale, t),
+              target?.hasRecord === true && recordBox(target, scale, t),
             ),
         ),
       ),

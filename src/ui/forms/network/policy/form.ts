@@ -139,6 +139,9 @@ function replicasBox(reading: Reading, replicas: readonly Pod[], height: number,
   );
 }
 
+/** A request that the server has yet to answer has passed the policies too. */
+const hasConnected = ({ outcome }: Connection): boolean => outcome === 'answered' || outcome === 'waiting';
+
 function clientsOf(reading: Reading, server: Pod, changedAtUs: number): readonly Client[] {
   const { trace, us, cluster, subjects } = reading;
   const servers = replicasOf(reading, server).map(podKeyOf);
@@ -155,7 +158,7 @@ function clientsOf(reading: Reading, server: Pod, changedAtUs: number): readonly
     const attempt = attempts.find(({ client }) => client === podKeyOf(pod));
     return {
       ...formPodOf(pod, reading),
-      isSubject: subjects.includes(own) || (attempt !== undefined && attempt.outcome !== 'answered'),
+      isSubject: subjects.includes(own) || (attempt !== undefined && !hasConnected(attempt)),
       label: label ? shortLabels(label.join('=')) : '',
       isNeighbour: pod.metadata.namespace === server.metadata.namespace,
       policies: policiesOf(reading, pod).map((one) => one.key),
@@ -225,7 +228,7 @@ function drawAttempt(
   server: string,
   isWalled: boolean,
 ): void {
-  const connects = attempt?.outcome === 'answered';
+  const connects = attempt !== undefined && hasConnected(attempt);
   const [from, to] = [
     sketch.rectOf(podId(key)),
     sketch.rectOf(connects || (isAsked && !isWalled) ? podId(server) : 'wall'),
@@ -433,10 +436,8 @@ export const policyForm = defineForm(declaration, (reading) => {
           client.attempt &&
             statusBox(
               {
-                text: t(
-                  client.attempt.outcome === 'answered' ? 'form.policy.connects' : 'form.policy.timesOut',
-                ),
-                tone: client.attempt.outcome === 'answered' ? 'good' : 'bad',
+                text: t(hasConnected(client.attempt) ? 'form.policy.connects' : 'form.policy.timesOut'),
+                tone: hasConnected(client.attempt) ? 'good' : 'bad',
               },
               scale,
             ),

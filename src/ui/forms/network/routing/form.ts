@@ -9,6 +9,7 @@ import {
   endpointCountKey,
   type IngressDetail,
   type IngressRule,
+  type RoutedRequest,
 } from '../../../../protocol/addons/ingress.ts';
 import { type Box, type Child, column, row } from '../../../diagram/box.ts';
 import { elbowBetween } from '../../../diagram/elbow.ts';
@@ -165,6 +166,10 @@ const ruleBox = (
     moreLine(backends.length - BACKENDS_MAX, scale, t),
   );
 
+/** The controller's own redirects, and its 400 for a malformed path, come before any rule. */
+const isUnmatched = ({ rule, backend, code: status }: RoutedRequest): boolean =>
+  rule === '' && (backend !== '' || status < 300 || status > 400);
+
 /** A missing controller leaves a dashed place. */
 function controllerBox(reading: Reading, { rules, moreRules, latest }: IngressDetail, scale: Scale): Box {
   const { t } = reading;
@@ -206,7 +211,8 @@ function controllerBox(reading: Reading, { rules, moreRules, latest }: IngressDe
     t,
     ...shown.map((rule) => ({ ...ruleBox(rule, rule.id === latest?.rule, scale, t), cue: 0.5 })),
     moreLine(rules.length + moreRules - shown.length, scale, t, 'form.routing.moreRules'),
-    latest?.rule === '' &&
+    latest !== null &&
+      isUnmatched(latest) &&
       framed(
         TONES.bad,
         scale,

@@ -109,6 +109,7 @@ function copyBox(
 function sourceBox(reading: Reading, use: ConfigUse, colour: string, { scale, isNarrow }: Sketch): Box {
   const [value, before] = [reading.us, reading.sinceUs].map((us) => storedValueAt(reading, use, us));
   const isAbsent = reading.trace.objectAt(use.source, reading.us) === undefined;
+  const hasExisted = reading.trace.objectHistory(use.source).some(({ atUs }) => atUs <= reading.us);
   const field = {
     ...plain('', value ?? '?'),
     ...(before !== undefined && before !== value && { was: before }),
@@ -123,9 +124,7 @@ function sourceBox(reading: Reading, use: ConfigUse, colour: string, { scale, is
         ? [
             statusBox(
               {
-                text: reading.t(
-                  reading.trace.objectHistory(use.source).length > 0 ? 'stage.gone' : 'form.config.missing',
-                ),
+                text: reading.t(hasExisted ? 'stage.gone' : 'form.config.missing'),
                 tone: 'bad',
               },
               scale,

@@ -127,6 +127,7 @@ function failureOf({ trace, us }: Reading, key: string, container: string, fromU
 }
 
 const isFailing = ({ lanes }: Row): boolean => lanes.some(({ ticks }) => ticks.some(({ isOk }) => !isOk));
+const hasProbeRun = ({ lanes }: Row): boolean => lanes.some(({ ticks }) => ticks.length > 0);
 
 /** A Pod that the learner is about to create, with a liveness probe that has not run yet. */
 function drawPlanned(sketch: Sketch, name: string, path: string, t: Translate): void {
@@ -414,7 +415,7 @@ function drawRow(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate): 
         column(
           { padding: [0, 4], gap: scale.gap },
           title,
-          own.isFolded && statusBox({ text: t('form.probes.pass'), tone: 'good' }, scale),
+          own.isFolded && hasProbeRun(own) && statusBox({ text: t('form.probes.pass'), tone: 'good' }, scale),
         ),
         SPACER,
         column({ gap: 3, justify: 'centre', ...cue }, block, row({ justify: 'centre' }, status)),

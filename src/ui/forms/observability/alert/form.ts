@@ -30,7 +30,14 @@ import { statusBox } from '../../parts/marks.ts';
 import { addonPanel, addonsAt, nodePanel, standsFor } from '../../parts/panels.ts';
 import { formPodOf, podBlock } from '../../parts/pods.ts';
 import { type AlertChart, drawAlertChart } from './alert-chart.ts';
-import { type AlertHistory, alertHistoryOf, type Scrape, scrapesOf } from '../alert-history.ts';
+import {
+  type AlertHistory,
+  alertHistoryOf,
+  isAbout,
+  noticesAt,
+  type Scrape,
+  scrapesOf,
+} from '../alert-history.ts';
 import { type CounterChart, type CounterSample, drawCounterChart } from './counter-chart.ts';
 import { stageCountOf } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
@@ -105,9 +112,19 @@ export function alertStateOf({ activeUs, firedUs, resolvedUs }: AlertHistory): N
   return firedUs === undefined ? { text: 'pending', tone: 'warning' } : { text: 'firing', tone: 'bad' };
 }
 
-function noticeOf(history: AlertHistory | undefined, us: number, t: Translate): Note {
-  if (history?.firedUs === undefined) return { text: t('form.alert.none'), tone: 'plain', icon: 'standby' };
+function noticeOf(reading: Reading, history: AlertHistory | undefined): Note {
+  const { trace, key, us, t } = reading;
+  const notices = noticesAt(trace, addonsAt(reading, 'alertmanager')[0] ?? '', us);
+  if (history?.firedUs === undefined) {
+    const hasOthers = notices.some(({ labels }) => !isAbout(labels, key));
+    return { text: t(hasOthers ? 'form.alert.others' : 'form.alert.none'), tone: 'plain', icon: 'standby' };
+  }
   if (history.resolvedUs !== undefined) return { text: t('form.alert.resolved'), tone: 'good' };
+  // The picture plays the alert's delivery in the instant in which it fires.
+  if (history.notice === undefined && us - history.firedUs > SECOND_IN_US) {
+    const isMuted = notices.some(({ labels }) => isAbout(labels, key));
+    return { text: t(isMuted ? 'form.alert.muted' : 'form.alert.unreceived'), tone: 'warning' };
+  }
   return (history.notice?.toldAtUs ?? Number.POSITIVE_INFINITY) <= us
     ? { text: t('form.alert.notified'), tone: 'bad', icon: 'alert' }
     : { text: t('form.alert.grouping'), tone: 'warning' };
@@ -116,12 +133,12 @@ function noticeOf(history: AlertHistory | undefined, us: number, t: Translate): 
 /** The person on call, below Alertmanager. */
 function drawReceiver(
   sketch: Sketch,
-  { us, t }: Reading,
+  reading: Reading,
   history: AlertHistory | undefined,
   { id: manager = '', evidence }: Box,
 ): void {
-  const { scale } = sketch;
-  const isRinging = noticeOf(history, us, t).icon === 'alert';
+  const [{ scale }, { t }] = [sketch, reading];
+  const isRinging = noticeOf(reading, history).icon === 'alert';
   const colour = isRinging ? TONES.bad : 'var(--t2)';
   const phone = centred(
     {
@@ -269,7 +286,7 @@ function serverBox(
 }
 
 function alertmanagerBox(
-  { us, t }: Reading,
+  reading: Reading,
   alertmanager: string | undefined,
   history: AlertHistory | undefined,
   scale: Scale,
@@ -285,8 +302,8 @@ function alertmanagerBox(
       width: scale.subject * 9.5,
     },
     scale,
-    t,
-    alertmanager !== undefined && { ...statusBox(noticeOf(history, us, t), scale), cue: 0.85 },
+    reading.t,
+    alertmanager !== undefined && { ...statusBox(noticeOf(reading, history), scale), cue: 0.85 },
   );
 }
 
