@@ -73,7 +73,7 @@ export function EditForm({ view, text: now, onDone }: EditFormProps) {
         <Button size="small" onClick={onDone}>
           {t('dashboard.cancel')}
         </Button>
-        {patch === null && <span>{t('dashboard.edit.same')}</span>}
+        {text === first && <span>{t('dashboard.edit.same')}</span>}
       </div>
       <KubectlCommand
         line={patch === null ? '' : kubectlEquivalent({ do: 'edit', on: view.on, value: patch })}

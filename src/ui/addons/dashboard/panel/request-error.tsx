@@ -42,7 +42,10 @@ export function RequestError({ refusal, url }: RefusalProps) {
         <p>{t('dashboard.noAnswer', { url, why: message })}</p>
       ) : (
         <>
-          <StatusGlyph status="failed" word={t('dashboard.refused', { code })} />
+          <StatusGlyph
+            status="failed"
+            word={t(code === 502 ? 'dashboard.badGateway' : 'dashboard.refused', { code })}
+          />
           <p className={css.said}>
             <bdi>{message}</bdi>
           </p>

@@ -49,12 +49,16 @@ function coversHost({ host }: IngressRule, asked: string): boolean {
   return host === '*' || host === asked || (host.startsWith('*.') && asked.endsWith(host.slice(1)));
 }
 
-function verdictOf({ rule, backend, code, host }: RoutedRequest, rules: readonly IngressRule[]): Verdict {
+function verdictOf(
+  { rule, backend, code, host }: RoutedRequest,
+  { rules, moreRules }: IngressDetail,
+): Verdict {
   if (backend !== '') return code === 502 || code === 504 ? 'upstream-error' : 'proxied';
   if (code >= 300 && code < 400) return 'redirect';
   if (code === 503) return 'no-endpoints';
   if (code !== 404 || rule !== '') return 'rejected';
-  return rules.some((one) => coversHost(one, host)) ? 'no-path' : 'no-host';
+  // The rules that are left out may cover the host.
+  return moreRules > 0 || rules.some((one) => coversHost(one, host)) ? 'no-path' : 'no-host';
 }
 
 function backendShareOf(
@@ -90,7 +94,7 @@ export function routingAt(trace: TraceWindow, us: number, part: PartId, about = 
     rules,
     moreRules,
     request: latest,
-    verdict: latest && verdictOf(latest, rules),
+    verdict: latest && verdictOf(latest, detail),
     shown,
     backends,
     total: backends.reduce((sum, { count }) => sum + count, 0),

@@ -81,7 +81,7 @@ export function ElasticsearchXray({ part }: { readonly part: string }) {
           ))}
         </tbody>
       </table>
-      {reporter.indexCount === 0 && <p className="t3">{t('discover.noIndex')}</p>}
+      {hasMaster && reporter.indexCount === 0 && <p className="t3">{t('discover.noIndex')}</p>}
       {reporter.indexCount > reporter.indices.length && (
         <p className="t3">
           {t('xray.showing', { shown: reporter.indices.length, all: reporter.indexCount })}

@@ -112,7 +112,11 @@ function Content({ known: { now }, search, onSearch, histogram }: ContentProps) 
         {now.total === 0 ? (
           <Notice>
             <SearchIcon size={14} strokeWidth={1.75} aria-hidden />{' '}
-            {t(now.documents === 0 ? 'discover.empty' : 'discover.none')}
+            {t(
+              now.documents === 0 && now.missing.length === 0 && now.health !== 'red'
+                ? 'discover.empty'
+                : 'discover.none',
+            )}
           </Notice>
         ) : (
           <LogLineList lines={now.lines} total={now.total} onNarrow={narrow} />

@@ -96,7 +96,7 @@ function Content({ height, view, known, window, query, onQuery }: ContentProps) 
   if (view === 'monitors')
     return (
       <Suspense fallback={null}>
-        <Monitors targets={now?.targets ?? []} />
+        <Monitors targets={now?.targets ?? []} isStopped={now === null} />
       </Suspense>
     );
   if (now === undefined) return <Notice>{t('metrics.asking')}</Notice>;

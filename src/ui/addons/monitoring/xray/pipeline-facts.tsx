@@ -15,7 +15,7 @@ function scrapeFacts(t: Translate, target: MetricsTarget, us: number) {
 
 const ruleFacts = (t: Translate, { evaluatedAtUs, intervalInUs, ...rule }: MetricsRule, us: number) => [
   `${rule.name}: ${rule.expression} · for: ${settingText(rule.holdInUs)}`,
-  rule.error || t('prometheus.rule.matches', { n: rule.alerts.length }),
+  rule.error || (evaluatedAtUs >= 0 && t('prometheus.rule.matches', { n: rule.alerts.length })),
   t('prometheus.rule.every', { time: settingText(intervalInUs) }),
   evaluatedAtUs >= 0 && t('prometheus.next', { time: wholeSeconds(evaluatedAtUs + intervalInUs - us) }),
 ];
@@ -34,7 +34,7 @@ export function PipelineFacts({ pipeline, us }: { readonly pipeline: AlertPipeli
   const firing = alert && t(`prometheus.alert.${state === 'firing' ? 'fired' : 'fires'}`, { time });
   const reason = alertReasonOf(pipeline);
   const every = target && t('prometheus.samples.every', { time: settingText(target.intervalInUs) });
-  const waiting = t(state === 'firing' ? 'prometheus.notice.sending' : 'prometheus.notice.none');
+  const waiting = t(state === 'firing' ? 'prometheus.notice.missing' : 'prometheus.notice.none');
   const targets = (n: number) => t('prometheus.targets', { n });
   const health = ({ upCount: up, count: all }: JobHealth) => t('prometheus.scrape.up', { up, all });
   const rows: FactRows = [

@@ -13,8 +13,14 @@ import css from './monitors.module.css';
 
 const GATES: readonly GateName[] = ['monitor', 'service', 'pods', 'port'];
 
+interface MonitorsViewProps {
+  readonly targets: readonly MetricsTarget[];
+  /** No Prometheus runs. */
+  readonly isStopped: boolean;
+}
+
 /** Four selectors stand between a Prometheus and a target. Each says how many come through; where none does, what it looked for and what there was. */
-export function MonitorsView({ targets }: { readonly targets: readonly MetricsTarget[] }) {
+export function MonitorsView({ targets, isStopped }: MonitorsViewProps) {
   const t = useText();
   const chains = useThrottledAtPlayhead(selectorChainsAt);
   if (chains.length === 0) return <p className={css.none}>{t('monitors.none')}</p>;
@@ -24,6 +30,7 @@ export function MonitorsView({ targets }: { readonly targets: readonly MetricsTa
         <Row
           key={chain.monitor}
           chain={chain}
+          isStopped={isStopped}
           scraped={targets.filter(({ job }) => job.startsWith(`serviceMonitor/${chain.monitor}/`)).length}
         />
       ))}
@@ -31,7 +38,13 @@ export function MonitorsView({ targets }: { readonly targets: readonly MetricsTa
   );
 }
 
-function Row({ chain, scraped }: { readonly chain: SelectorChain; readonly scraped: number }) {
+interface RowProps {
+  readonly chain: SelectorChain;
+  readonly scraped: number;
+  readonly isStopped: boolean;
+}
+
+function Row({ chain, scraped, isStopped }: RowProps) {
   const t = useText();
   const { monitor, gates, targets } = chain;
   const stopped = gates.find(({ count }) => count === 0);
@@ -56,7 +69,7 @@ function Row({ chain, scraped }: { readonly chain: SelectorChain; readonly scrap
           })}
         </p>
       ) : (
-        scraped === 0 && <p className={css.why}>{t('monitors.soon')}</p>
+        scraped === 0 && <p className={css.why}>{t(isStopped ? 'metrics.notRunning' : 'monitors.soon')}</p>
       )}
     </li>
   );
