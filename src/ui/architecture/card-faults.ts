@@ -71,6 +71,13 @@ export function stopFaultsOf(session: Session, card: Card): readonly Fault[] {
 export const isStop = (fault: Fault): boolean =>
   fault.kind === 'stop' || (fault.kind === 'pause' && cardOfPart(fault.part) !== fault.part);
 
+/** A slow part has a fault, but it still works. */
+function isDown(session: Session, card: Card): boolean {
+  const { trace, playhead } = session;
+  const isSlow = (part: string) => partFaultOn(trace, playhead.us, part) === 'slow';
+  return stopFaultsOf(session, card).length === 0 && !allPartsOf(session, card).some(isSlow);
+}
+
 /** The card of the latest stopped part: the whole component if all its replicas are stopped. */
 export function lastStoppedCard(session: Session): Card | undefined {
   const fault = session.trace.faultsAt(session.playhead.us).at(-1)?.fault;
@@ -79,5 +86,7 @@ export function lastStoppedCard(session: Session): Card | undefined {
   const cards = cardsOf(session, [id]);
   const card = findCard(cards, id);
   const whole = cards.find(({ kind }) => card?.isReplica && kind === card.kind) ?? card;
-  return whole && stopFaultsOf(session, whole).length === 0 ? whole : card && { ...card, isReplica: true };
+  if (whole && isDown(session, whole)) return whole;
+  // The card may have the name of a component that still works.
+  return card && { ...card, id, name: card.pod?.name ?? id, isReplica: true };
 }

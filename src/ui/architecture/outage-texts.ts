@@ -24,10 +24,10 @@ function stoppedTextOf(card: Card, trace: TraceWindow, us: number, t: Translate)
   });
 }
 
-function sentencesOf({ waits, command, users }: Outage, card: Card | undefined): readonly CitedText[] {
+function sentencesOf({ waits, command, users }: Outage, isPaused: boolean): readonly CitedText[] {
   const reason = waits[0]?.reason;
   const n = countOf(waits.filter((one) => one.reason === reason).map(({ evidence }) => evidence));
-  return [command !== 'succeeds' && command, reason, users, card?.pod && 'paused'].flatMap((name) =>
+  return [command !== 'succeeds' && command, reason, users, isPaused && 'paused'].flatMap((name) =>
     name ? citedText(`architecture.outage.${name}`, { n }) : [],
   );
 }
@@ -41,7 +41,8 @@ export function outageTextsAt(
 ): OutageTexts | undefined {
   const outage = outageAt(trace, us);
   if (outage === undefined) return undefined;
-  const [first = citedText('architecture.outage.none'), ...rest] = sentencesOf(outage, card);
+  const isPaused = card?.pod !== undefined && trace.faultsAt(us).at(-1)?.fault.kind === 'pause';
+  const [first = citedText('architecture.outage.none'), ...rest] = sentencesOf(outage, isPaused);
   return {
     what: card ? stoppedTextOf(card, trace, us, t) : citedText('architecture.outage.what'),
     why: [first, ...rest],

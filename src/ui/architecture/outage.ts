@@ -4,6 +4,7 @@ import { isSystemObject } from '../../kube/relations/app.ts';
 import type { Pod } from '../../kube/types/pod.ts';
 import type { Deployment } from '../../kube/types/workload.ts';
 import { type Cited, stored } from '../../protocol/evidence.ts';
+import type { Fault } from '../../protocol/fault.ts';
 import { subresourceOfLabel } from '../trace/hop-path.ts';
 import { isWrite, nextHop, SECOND_IN_US } from '../trace/hop-search.ts';
 import { hasKubectlFailed, kubectlCallsOf } from '../trace/program-calls.ts';
@@ -34,17 +35,28 @@ export interface Outage {
 
 const FIRST_RESPONSE_IN_US = 1.5 * SECOND_IN_US;
 
+const POD_STARTERS: ReadonlySet<string> = new Set([
+  'kubelet',
+  'runtime',
+  'dockershim',
+  'cri-dockerd',
+  'containerd',
+]);
+
+/** The node on which a fault keeps Pods from starting. */
+function blockedNodeOf(trace: TraceWindow, us: number, fault: Fault): string | undefined {
+  if ('machine' in fault) return fault.kind === 'clock-skew' ? undefined : fault.machine;
+  const part = 'part' in fault && fault.kind !== 'slow' ? trace.viewStateAt(fault.part, us) : undefined;
+  return part && POD_STARTERS.has(part.kind) ? part.place : undefined;
+}
+
 function waitsAt(trace: TraceWindow, us: number): readonly Wait[] {
   const own = <T extends KubeObject>(prefix: string) =>
     trace
       .objectsAt(us, prefix)
       .map(({ key, object }) => ({ object: object as T, evidence: stored(key, object as T) }))
       .filter(({ object }) => !isSystemObject(object));
-  const broken = trace
-    .faultsAt(us)
-    .map(({ fault }) =>
-      'machine' in fault ? fault.machine : 'part' in fault ? fault.part.split('/')[1] : '',
-    );
+  const broken = trace.faultsAt(us).map(({ fault }) => blockedNodeOf(trace, us, fault));
   const pods = own<Pod>('pods/').flatMap(({ object, evidence }): readonly Wait[] => {
     const node = object.spec.nodeName ?? '';
     if (object.status?.phase !== 'Pending' || (node !== '' && !broken.includes(node))) return [];

@@ -25,6 +25,10 @@ interface Owned {
 
 const controllerOf = ({ metadata }: KubeObject) => metadata.ownerReferences?.find((one) => one.controller);
 
+/** A static Pod's kubelet starts it first, and only then reports it to the API. */
+const isMirror = ({ metadata }: KubeObject) =>
+  metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
+
 /** A CronJob's Pods would soon replace every other, so they are the last choice. */
 function latestPod(trace: TraceWindow, us: number): Owned | undefined {
   const end = countUpTo(trace.objectWrites, us, ({ atUs }) => atUs);
@@ -32,7 +36,8 @@ function latestPod(trace: TraceWindow, us: number): Owned | undefined {
     .slice(Math.max(0, end - WRITES_MAX), end)
     .filter((write) => write.key.startsWith('pods/') && trace.objectHistory(write.key)[0] === write)
     .map(({ key, object, atUs }) => ({ key, atUs, object: object as KubeObject }))
-    .filter(({ object, atUs }) => object !== null && atUs >= trace.startUs && !isSystemObject(object));
+    .filter(({ object, atUs }) => object !== null && atUs >= trace.startUs && !isSystemObject(object))
+    .filter(({ object }) => !isMirror(object));
   const existing = created.filter(({ key }) => trace.objectAt(key, us) !== undefined);
   return existing.findLast(({ object }) => controllerOf(object)?.kind !== 'Job') ?? created.at(-1);
 }
@@ -49,6 +54,11 @@ function topOwnerOf(trace: TraceWindow, owned: Owned, depth = 3): Owned {
 
 const nodeNameAt = (trace: TraceWindow, key: string, us: number): string | undefined =>
   (trace.objectAt(key, us)?.object as Pod | undefined)?.spec.nodeName;
+
+/** A Pod that is created with a node skips the scheduler. */
+const hadNode = ({ object }: Owned): boolean => Boolean((object as Pod).spec.nodeName);
+
+const creationIdOf = (pod: Owned): string => (hadNode(pod) ? 'createAssigned' : 'create');
 
 /** The Pod appears on its node with the watch event. */
 const arrivalOf = (event: HopEvent | undefined, pod: string) =>
@@ -109,15 +119,15 @@ export const podStoryline: StorylineReader = (trace, beginUs, nowUs) => {
     legs: [observedAll([event]), observedAll([write])],
     at: write?.from ?? '',
   });
-  const isStillStored = () => trace.objectAt(pod.key, nowUs) !== undefined;
+  const isWaiting = () => !hadNode(pod) && trace.objectAt(pod.key, nowUs) !== undefined;
   const { from: kubelet = '', to: runtime = '' } = started ?? {};
   return [
     ...stepOf(command, 'submit', { ...owned, ...confirmed(command), at: cardOfPart(command?.from ?? '') }),
     ...stepOf(etcdCallOf(trace, command), 'store', { ...owned, ...confirmed(command) }),
-    ...(isDirect ? [] : stepOf(post, 'create', turn(triggerOf(trace, post), post))),
+    ...(isDirect ? [] : stepOf(post, creationIdOf(pod), turn(triggerOf(trace, post), post))),
     ...(bound
       ? stepOf(bound, 'bind', { ...turn(queued, bound), marks: [`nodes/${node}`] })
-      : stepOf(queued, 'queue', own).filter(isStillStored)),
+      : stepOf(queued, 'queue', own).filter(isWaiting)),
     ...stepOf(assigned, 'assign', {
       ...own,
       ...confirmed(bound),

@@ -100,7 +100,26 @@ function ruleOf(trace: TraceWindow, { from, atUs }: HopEvent, address: string): 
   )[0];
 }
 
-function callStepsOf(trace: TraceWindow, hop: HopEvent, entrance: string): readonly Step[] {
+/** A lookup can fail, and not every name is that of a Service with a cluster IP. */
+function lookupStepOf(
+  trace: TraceWindow,
+  hop: HopEvent,
+  variables: Step['variables'],
+  nowUs: number,
+): readonly Step[] {
+  const isFound = deliveredResponseOf(trace, hop, nowUs)?.verb === 'NOERROR';
+  const service = servicesAt(trace, hop.atUs).find(({ name, namespace }) =>
+    hop.label.startsWith(`${name}.${namespace}.svc.`),
+  );
+  const serviceIp = (isFound && service?.clusterIP) || undefined;
+  const name = service?.name ?? hop.label.replace(/\.$/, '');
+  return stepOf(hop, serviceIp ? 'lookup' : isFound ? 'lookupOther' : 'lookupFailed', {
+    variables: { ...variables, name: fact(name, observed(hop)) },
+    facts: { name, serviceIp },
+  });
+}
+
+function callStepsOf(trace: TraceWindow, hop: HopEvent, entrance: string, nowUs: number): readonly Step[] {
   const [from = '', to = ''] = [hop.from, hop.to].map(cardOfPart);
   const variables = {
     from: citedAppOf(trace, from, hop.atUs),
@@ -108,14 +127,7 @@ function callStepsOf(trace: TraceWindow, hop: HopEvent, entrance: string): reado
     node: fact(lastSegmentOf(entrance), stateOf(entrance, hop.atUs)),
     request: fact(requestLineOf(hop), observed(hop)),
   };
-  if (hop.verb === 'A?') {
-    const [name = ''] = hop.label.split('.');
-    const address = servicesAt(trace, hop.atUs).find((service) => service.name === name)?.clusterIP;
-    return stepOf(hop, 'lookup', {
-      variables: { ...variables, name: fact(name, observed(hop)) },
-      facts: { name, serviceIp: address },
-    });
-  }
+  if (hop.verb === 'A?') return lookupStepOf(trace, hop, variables, nowUs);
   const isIngress = (part: string) => trace.dynamicComponents.kindAt(part, hop.atUs) === 'ingress';
   if (hop.from === CLIENTS)
     return isIngress(hop.to)
@@ -177,7 +189,7 @@ function requestStepsOf(trace: TraceWindow, first: HopEvent, nowUs: number): rea
   );
   const steps = distinct
     .slice(0, CALLS_MAX)
-    .flatMap((hop) => callStepsOf(trace, hop, first.to))
+    .flatMap((hop) => callStepsOf(trace, hop, first.to, nowUs))
     .map((step) => ({ ...step, response: deliveredResponseOf(trace, step.hop, nowUs) }));
   const unanswered = stepOf(first, 'arrive', {
     variables: { node: fact(lastSegmentOf(first.to), observed(first)) },
