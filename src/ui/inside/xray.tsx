@@ -23,6 +23,7 @@ import { useIsPresenting, XrayBody, XrayFrame } from './frame/frame.tsx';
 import { xrayViewOf } from './views.ts';
 import css from './xray.module.css';
 import './frame/texts.ts';
+import { waitingTextOf } from './waiting-text.ts';
 
 /** The inside of one part. */
 export function XRay({ part }: { readonly part: string }) {
@@ -73,6 +74,7 @@ function Header({ entry, isPresenting }: { readonly entry: RosterEntry; readonly
   const cluster = useEtcdClusterSummary();
   const isPicture = useSessionState((state) => Boolean(insideOf(state)?.picture));
   const close = () => closeOnCanvas(session, 'inside');
+  const waiting = viewState && waitingTextOf(viewState);
   const isEtcd = entry.kind === 'etcd';
   const where = entry.kind === 'node-kernel' ? t('xray.kernel.hint') : whereText(t, entry.machine, viewState);
   return (
@@ -89,8 +91,8 @@ function Header({ entry, isPresenting }: { readonly entry: RosterEntry; readonly
       {!isPresenting && (
         <>
           {!isPicture && <Neighbour part={entry.id} machine={entry.machine} kind={entry.kind} />}
-          {!isEtcd && entry.kind !== 'js-controller' && viewState?.waitingFor && (
-            <span className={css.waits}>{t.say(viewState.waitingFor)}</span>
+          {!isEtcd && entry.kind !== 'js-controller' && waiting && (
+            <span className={css.waits}>{t.say(waiting)}</span>
           )}
           {!isEtcd && viewState && <NextTimer viewState={viewState} />}
           <IconButton icon={X} className={css.close} label={t('xray.close')} onClick={close} />

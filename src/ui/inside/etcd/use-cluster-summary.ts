@@ -22,5 +22,6 @@ export function useEtcdClusterSummary(): string {
     return `${term} ${revision} ${voters.length + learners.length}`;
   });
   const [term = '', revision = '', count] = line.split(' ');
+  if (term === '0') return t('xray.etcd.noneRunning');
   return t('xray.etcd.line', { members: Number(count), term, revision });
 }

@@ -13,13 +13,19 @@ export function Controllers({ detail }: { readonly detail: ControllerManagerDeta
   return (
     <div className={css.pair}>
       {detail.controllers.map((controller) => (
-        <OneController key={controller.name} controller={controller} />
+        <OneController key={controller.name} controller={controller} isLeading={detail.leader} />
       ))}
     </div>
   );
 }
 
-function OneController({ controller }: { readonly controller: Controller }) {
+function OneController({
+  controller,
+  isLeading,
+}: {
+  readonly controller: Controller;
+  readonly isLeading: boolean;
+}) {
   const t = useText();
   const us = useAtPlayhead((_, now) => roundPlayhead(now, 50_000));
   const waiting = controller.queue.slice(0, ROWS_SHOWN);
@@ -29,7 +35,7 @@ function OneController({ controller }: { readonly controller: Controller }) {
       title={controller.name}
       aside={t('xray.controller.numbers', { cached: controller.cached, throttled: controller.throttled })}
     >
-      {nothing && <p className="t3">{t('xray.controller.quiet')}</p>}
+      {nothing && <p className="t3">{t(isLeading ? 'xray.controller.quiet' : 'xray.controller.standby')}</p>}
       <ul className={css.list}>
         {controller.working !== '' && (
           <li data-now>

@@ -4,6 +4,7 @@ import { useAtPlayhead } from '../../session/hooks.ts';
 import { roundPlayhead, formatTimeSpan } from '../time-format.ts';
 import { Bar, Card } from './card.tsx';
 import css from './generic-xray.module.css';
+import { waitingTextOf } from '../waiting-text.ts';
 
 const GIB = 1024 ** 3;
 
@@ -52,8 +53,9 @@ export function StatusCard({ viewState }: { readonly viewState: ViewState }) {
   const fine = useAtPlayhead((_, now) => roundPlayhead(now, 100));
   const doing = doingOf(viewState.detail, fine);
   const idle = `xray.idle.${viewState.kind}`;
-  const does = viewState.waitingFor
-    ? t.say(viewState.waitingFor)
+  const waiting = waitingTextOf(viewState);
+  const does = waiting
+    ? t.say(waiting)
     : isIdle(viewState.detail) && t.has(idle)
       ? t.say({ code: idle })
       : doing && t.has(doing.code)

@@ -7,7 +7,7 @@ import { PartIcon } from '../../kit/part-icon.tsx';
 import { useSession } from '../../session/hooks.ts';
 import css from './decision-table.module.css';
 import { shortPluginName } from './plugin-name.ts';
-import { gib, type NodeRow } from './why-not-model.ts';
+import { gib, type NodeRow, uncheckedCountOf } from './why-not-model.ts';
 
 const ROWS = 12;
 const FILTERS_SHOWN = 2;
@@ -125,7 +125,7 @@ interface RowProps {
   readonly node: NodeRow;
   readonly decision: Decision;
   readonly filters: readonly string[];
-  /** Filters that let every node pass: one column for all of them. */
+  /** Filters that rejected no node: one column for all of them. */
   readonly rest: readonly string[];
   readonly scores: readonly string[];
   readonly best: number;
@@ -157,11 +157,7 @@ function Row({ node, decision, filters, rest, scores, best }: RowProps) {
       {filters.map((plugin) => (
         <FilterCell key={plugin} verdict={node.filters.find((f) => f.plugin === plugin)} />
       ))}
-      {rest.length > 0 && (
-        <td className={css.fits} title={rest.join(', ')}>
-          <Check size={14} role="img" aria-label={t('xray.scheduler.fits')} />
-        </td>
-      )}
+      {rest.length > 0 && <OtherFiltersCell node={node} plugins={rest} />}
       {scored
         ? scores.map((plugin, i) => (
             <ScoreCell key={plugin} score={node.scores.find((s) => s.plugin === plugin)} first={i === 0} />
@@ -183,6 +179,26 @@ function Row({ node, decision, filters, rest, scores, best }: RowProps) {
         </td>
       )}
     </tr>
+  );
+}
+
+function OtherFiltersCell({
+  node,
+  plugins,
+}: {
+  readonly node: NodeRow;
+  readonly plugins: readonly string[];
+}) {
+  const t = useText();
+  const count = uncheckedCountOf(node, plugins);
+  return (
+    <td className={count > 0 ? 't3' : css.fits} title={plugins.join(', ')}>
+      {count > 0 ? (
+        t('xray.scheduler.someNotAsked', { count })
+      ) : (
+        <Check size={14} role="img" aria-label={t('xray.scheduler.fits')} />
+      )}
+    </td>
   );
 }
 

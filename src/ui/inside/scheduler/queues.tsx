@@ -10,8 +10,14 @@ import css from './queues.module.css';
 
 const SHOWN = 4;
 
+interface QueuesProps {
+  readonly detail: SchedulerDetail;
+  /** Why no Pod is in the cycle. */
+  readonly status: string;
+}
+
 /** The Pod in the cycle, and the three queues it can come from. */
-export function Queues({ detail }: { readonly detail: SchedulerDetail }) {
+export function Queues({ detail, status }: QueuesProps) {
   const t = useText();
   return (
     <div className={css.queues}>
@@ -21,7 +27,7 @@ export function Queues({ detail }: { readonly detail: SchedulerDetail }) {
           attempt={detail.decision?.pod === detail.cycle.pod ? detail.decision.attempt : 1}
         />
       ) : (
-        <p className={css.idle}>{t('xray.scheduler.idle')}</p>
+        <p className={css.idle}>{status}</p>
       )}
       <Queue name="active" rows={detail.active} hint={t('xray.scheduler.activeHint')} />
       <Queue name="backoff" rows={detail.backoff} hint={t('xray.scheduler.backoffHint')} />

@@ -13,6 +13,7 @@ import { DecisionTable } from './decision-table.tsx';
 import { Queues } from './queues.tsx';
 import css from './scheduler-xray.module.css';
 import { WhyNot } from './why-not.tsx';
+import { waitingTextOf } from '../waiting-text.ts';
 
 function schedulerDetailOf(viewState: ViewState | undefined): SchedulerDetail | undefined {
   return viewState?.detail.kind === 'kube-scheduler' ? viewState.detail : undefined;
@@ -33,12 +34,15 @@ const PRESENTED_VIEWS = ['queues', 'decision', 'placement'] as const;
 /** The scheduler's queues, its two cycles and its last decision. Present splits these into two views. */
 export function SchedulerXray({ part }: { readonly part: string }) {
   const t = useText();
-  const detail = schedulerDetailOf(useViewState(part));
+  const viewState = useViewState(part);
+  const detail = schedulerDetailOf(viewState);
   const own = useThrottledAtPlayhead(ownDecisionAt);
   const isPresenting = useIsPresenting();
   const views = isPresenting ? PRESENTED_VIEWS : VIEWS;
   const view = useXrayView<(typeof views)[number]>(views);
-  if (!detail) return <p className="t3">{t('xray.stopped')}</p>;
+  const waiting = viewState && waitingTextOf(viewState);
+  const status = waiting ? t.say(waiting) : t(detail ? 'xray.works' : 'xray.stopped');
+  if (!detail) return <p className="t3">{status}</p>;
   const decision = own ?? detail.decision;
   return (
     <>
@@ -57,7 +61,7 @@ export function SchedulerXray({ part }: { readonly part: string }) {
           <div className={css.presented}>
             {view === 'queues' ? (
               <>
-                <Queues detail={detail} />
+                <Queues detail={detail} status={status} />
                 <Cycles part={part} detail={detail} />
               </>
             ) : (
@@ -66,7 +70,7 @@ export function SchedulerXray({ part }: { readonly part: string }) {
           </div>
         ) : (
           <div className={css.whole}>
-            <Queues detail={detail} />
+            <Queues detail={detail} status={status} />
             <div className={css.main}>
               <Cycles part={part} detail={detail} />
               <LastDecision decision={decision} />

@@ -89,3 +89,20 @@ describe('why another node was not taken', () => {
     );
   });
 });
+
+test('no remedy is promised that the same filter would still reject', () => {
+  const full = {
+    ...node('node-1', {}),
+    filters: [
+      {
+        plugin: 'NodeResourcesFit',
+        fits: false,
+        reasons: ['Too many pods', 'Insufficient cpu', 'Insufficient memory'],
+      },
+    ],
+  };
+  expect(explainRejection(full, pod, stored({}))).toHaveLength(1);
+  const nodeAffinity = { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [] } };
+  const demanding = { ...pod, spec: { ...pod.spec, affinity: { nodeAffinity } } };
+  expect(explainRejection(node('node-1', {}, 'NodeAffinity'), demanding, stored({}))).toHaveLength(1);
+});

@@ -56,6 +56,16 @@ export function explainLowerScore(node: NodeRow, chosen: NodeRow): readonly Sent
   ];
 }
 
+/** For a decision that lists no node but the chosen one. PreFilter can rule nodes out before any is checked. */
+export function explainNoOtherNode({ nodes, nodesInAll }: Decision): Sentence {
+  if (nodes.length === 0) return { code: 'xray.why.noneChecked', params: {} };
+  return { code: nodesInAll > nodes.length ? 'xray.why.onlyChecked' : 'xray.why.only', params: {} };
+}
+
+/** Filtering a node ends at the first filter that rejects it. */
+export const uncheckedCountOf = (node: NodeRow, plugins: readonly string[]): number =>
+  plugins.filter((name) => !node.filters.some(({ plugin }) => plugin === name)).length;
+
 /** For a node that a filter refused: the plugin's word, and what would let the Pod pass, from the Pod and the Node as they were stored. */
 export function explainRejection(
   node: NodeRow,
@@ -97,7 +107,9 @@ function otherwiseOf(
       const missing = Object.entries(pod?.spec.nodeSelector ?? {}).filter(
         ([key, value]) => labels[key] !== value,
       );
-      if (missing.length === 0) return undefined;
+      // The same filter also checks the node affinity, which the label may not satisfy.
+      const affinity = pod?.spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
+      if (missing.length === 0 || affinity) return undefined;
       const wanted = missing.map(([key, value]) => `${key}=${value}`).join(', ');
       return { code: 'xray.why.label', params: { wanted, node: node.name } };
     }
@@ -114,7 +126,9 @@ function missingCapacity(node: NodeRow, pod: Pod): Sentence | undefined {
   const lacks: string[] = [];
   if (cpu > node.freeMilliCpu) lacks.push(`${cpu - node.freeMilliCpu}m CPU`);
   if (memory > node.freeMemoryInBytes) lacks.push(shortfall(memory - node.freeMemoryInBytes));
-  if (lacks.length === 0) return undefined;
+  // Any further reason, such as too many Pods, would still reject the node.
+  const reasonCount = node.filters.flatMap(({ reasons }) => reasons).length;
+  if (lacks.length === 0 || reasonCount > lacks.length) return undefined;
   const room = `${node.freeMilliCpu}m CPU, ${gib(node.freeMemoryInBytes)}`;
   return { code: 'xray.why.room', params: { node: node.name, lacks: lacks.join(', '), room } };
 }

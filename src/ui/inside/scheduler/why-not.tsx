@@ -12,6 +12,7 @@ import {
   scoreDifferencesOf,
   type NodeRow,
   explainLowerScore,
+  explainNoOtherNode,
   explainRejection,
 } from './why-not-model.ts';
 
@@ -36,7 +37,7 @@ function OneNode({ decision }: { readonly decision: Decision }) {
   const chosen = decision.nodes.find((other) => other.name === decision.chosen);
   const pod = useObject(`pods/${decision.pod}`)?.object as Pod | undefined;
   const stored = useObject(`nodes/${node?.name ?? ''}`)?.object as Node | undefined;
-  if (!node) return <section className={css.card}>{t('xray.why.only')}</section>;
+  if (!node) return <section className={css.card}>{t.say(explainNoOtherNode(decision))}</section>;
   const refused = node.filters.some((f) => !f.fits);
   const sentences =
     refused || !chosen ? explainRejection(node, pod, stored) : explainLowerScore(node, chosen);
@@ -97,7 +98,11 @@ function Preemption({ decision }: { readonly decision: Decision }) {
       <header>
         <b>{t('xray.scheduler.preemption')}</b>
         <span className={css.chip}>
-          {t(ran && !failedRunOf(decision) ? 'xray.scheduler.ran' : 'xray.scheduler.notRun')}
+          {t(
+            ran && (decision.preemption || said !== '') && !failedRunOf(decision)
+              ? 'xray.scheduler.ran'
+              : 'xray.scheduler.notRun',
+          )}
         </span>
       </header>
       {chosen ? (

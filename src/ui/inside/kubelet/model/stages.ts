@@ -72,14 +72,15 @@ function volumes(scene: PodScene): Stage {
 function sandbox(scene: PodScene): Stage {
   const base = { id: 'sandbox', value: '' } as const;
   const state = stateAt(phasesOf(scene), scene.us);
-  if (state === 'Creating') return { ...base, progress: 'now', text: say('pause'), value: 'RunPodSandbox' };
+  if (state === 'Creating')
+    return { ...base, progress: 'now', text: say('creating'), value: 'RunPodSandbox' };
   if (state === 'Networking') return { ...base, progress: 'now', text: say('cni'), value: 'CNI ADD' };
   if (state === 'Ready') {
     const isOnHost = scene.pod?.spec.hostNetwork === true;
     return {
       ...base,
       progress: 'done',
-      text: say('pauseRuns'),
+      text: say('ready'),
       value: isOnHost ? 'hostNetwork' : podIpOf(scene),
     };
   }
