@@ -91,10 +91,11 @@ function backendStatus(from: string, field: string, key: string, context: Descri
   ];
   if (edges.some(({ broken }) => broken?.reason === 'no-port'))
     return { glyph: 'failed', word: t('objects.path.wrong-port') };
-  const isServed = specOf(service).type === 'ExternalName' || endpointsOf(service, context).ready > 0;
+  const { ready, total } = endpointsOf(service, context);
+  const isServed = specOf(service).type === 'ExternalName' || ready > 0;
   return isServed
     ? { glyph: 'ready', word: t('objects.path.ready') }
-    : { glyph: 'failed', word: t('objects.path.down') };
+    : { glyph: 'failed', word: t(total > 0 ? 'objects.card.no-ready-endpoints' : 'objects.path.down') };
 }
 
 /** An Ingress or an HTTPRoute. A path's status is that of its backend. */
