@@ -40,8 +40,16 @@ const around = {
       apiVersion: 'discovery.k8s.io/v1',
       kind: 'EndpointSlice',
       metadata: { name: 'shop-x', namespace: 'default', labels: { 'kubernetes.io/service-name': 'shop' } },
-      endpoints: [{ addresses: ['10.0.0.1'] }, { addresses: ['10.0.0.2'] }],
+      endpoints: [{ addresses: ['10.0.0.1'], targetRef: { name: 'shop-1' } }, { addresses: ['10.0.0.2'] }],
       ports: [{ name: 'web', port: 80 }],
+    },
+  ],
+  pods: [
+    {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name: 'shop-1', namespace: 'default' },
+      spec: { containers: [{ ports: [{ name: 'http', containerPort: 8080 }] }] },
     },
   ],
 };
@@ -57,6 +65,22 @@ describe('the way from a Prometheus to a target', () => {
       ['port', 2],
     ]);
     expect(selectorChainOf(monitor({ release: 'main' }), around).targets).toBe(2);
+  });
+
+  test.each([
+    [8080, 1],
+    ['http', 1],
+    ['web', 0],
+  ])('looks for the targetPort %s among the ports of the containers', (targetPort, count) => {
+    const { gates } = selectorChainOf(monitor({ release: 'main' }, { endpoints: [{ targetPort }] }), around);
+    expect(gates.at(-1)).toMatchObject({ name: 'port', count, there: ['http (8080)'] });
+  });
+
+  test('blames the namespace of a monitor whose labels match', () => {
+    const prometheuses = [prometheus({ serviceMonitorSelector: release })];
+    expect(selectorChainOf(monitor({ release: 'main' }), { ...around, prometheuses }).gates).toEqual([
+      { name: 'monitor', count: 0, wanted: 'namespace: monitoring', there: ['namespace: default'] },
+    ]);
   });
 
   test('ends at the gate that lets nothing through, with what it looked for and what there was', () => {

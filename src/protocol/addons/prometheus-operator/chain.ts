@@ -45,8 +45,19 @@ interface Service extends KubeObject {
 }
 
 interface Slice extends KubeObject {
-  readonly endpoints?: readonly { readonly addresses?: readonly string[] }[] | null;
+  readonly endpoints?:
+    | readonly { readonly addresses?: readonly string[]; readonly targetRef?: { readonly name?: string } }[]
+    | null;
   readonly ports?: readonly { readonly name?: string | null }[] | null;
+}
+
+interface ContainerPort {
+  readonly name?: string;
+  readonly containerPort: number;
+}
+
+interface Pod extends KubeObject {
+  readonly spec?: { readonly containers?: readonly { readonly ports?: readonly ContainerPort[] }[] };
 }
 
 /** What there is in a cluster at an instant. */
@@ -55,6 +66,7 @@ export interface MonitoringSnapshot {
   readonly namespaces: ReadonlyMap<string, Labels>;
   readonly services: readonly KubeObject[];
   readonly slices: readonly KubeObject[];
+  readonly pods: readonly KubeObject[];
 }
 
 export type GateName = 'monitor' | 'service' | 'pods' | 'port';
@@ -95,11 +107,49 @@ const ownerOf = (slice: KubeObject): string =>
 const addressesOf = ({ endpoints }: Slice): number =>
   (endpoints ?? []).reduce((sum, { addresses = [] }) => sum + addresses.length, 0);
 
+/** The container ports of each Pod in a slice. */
+const containerPortsOf = (slice: Slice, pods: readonly Pod[]): readonly (readonly ContainerPort[])[] =>
+  (slice.endpoints ?? []).map(({ targetRef }) => {
+    const pod = pods.find(
+      ({ metadata }) => metadata.name === targetRef?.name && metadata.namespace === slice.metadata.namespace,
+    );
+    return (pod?.spec?.containers ?? []).flatMap(({ ports = [] }) => ports);
+  });
+
+/** `port` names a port of the Service, and `targetPort` one that a container declares. */
+function targetsIn(
+  slice: Slice,
+  { port, targetPort }: ServiceMonitor['spec']['endpoints'][number],
+  pods: readonly Pod[],
+): number {
+  if (port !== undefined || targetPort === undefined)
+    return (slice.ports ?? []).some(({ name }) => name === (port ?? '')) ? addressesOf(slice) : 0;
+  return containerPortsOf(slice, pods).filter((ports) =>
+    ports.some(({ name, containerPort }) => name === targetPort || containerPort === targetPort),
+  ).length;
+}
+
+/** If a Prometheus selects the monitor's labels, only the namespace can be what keeps the monitor out. */
+function namespaceMismatchOf(
+  { metadata }: ServiceMonitor,
+  { prometheuses, namespaces }: MonitoringSnapshot,
+): Pick<Gate, 'wanted' | 'there'> | undefined {
+  const willing = prometheuses.find(({ spec }) =>
+    matchesLabelSelector(spec?.serviceMonitorSelector, metadata.labels ?? {}),
+  );
+  if (willing === undefined) return undefined;
+  const selector = willing.spec?.serviceMonitorNamespaceSelector;
+  return selector === undefined || selector === null
+    ? { wanted: `namespace: ${willing.metadata.namespace}`, there: [`namespace: ${metadata.namespace}`] }
+    : {
+        wanted: `serviceMonitorNamespaceSelector: ${formatSelector(selector)}`,
+        there: [labelsText(namespaces.get(metadata.namespace ?? ''))],
+      };
+}
+
 /** What comes through each gate for one ServiceMonitor. */
-export function selectorChainOf(
-  monitor: ServiceMonitor,
-  { prometheuses, namespaces, services, slices }: MonitoringSnapshot,
-): SelectorChain {
+export function selectorChainOf(monitor: ServiceMonitor, snapshot: MonitoringSnapshot): SelectorChain {
+  const { prometheuses, namespaces, services, slices, pods } = snapshot;
   const { metadata, spec } = monitor;
   const { namespace } = metadata;
   const by = prometheuses.filter((each) =>
@@ -113,8 +163,13 @@ export function selectorChainOf(
   const behind = (slices as readonly Slice[]).filter((slice) => keys.has(ownerOf(slice)));
   const names = spec.endpoints.map(({ port, targetPort }) => port ?? String(targetPort ?? ''));
   const offered = behind.flatMap((slice) =>
-    names.map((name) => ((slice.ports ?? []).some((port) => port.name === name) ? addressesOf(slice) : 0)),
+    spec.endpoints.map((endpoint) => targetsIn(slice, endpoint, pods)),
   );
+  const portsThere = spec.endpoints.some(({ port }) => port !== undefined)
+    ? chosen.flatMap((each) => (each.spec?.ports ?? []).map(({ name = '' }) => name || '<unnamed>'))
+    : behind
+        .flatMap((slice) => containerPortsOf(slice, pods).flat())
+        .map(({ name, containerPort }) => (name ? `${name} (${containerPort})` : String(containerPort)));
   const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
   const all: readonly Gate[] = [
     {
@@ -124,6 +179,7 @@ export function selectorChainOf(
         few(prometheuses.map((each) => formatSelector(each.spec?.serviceMonitorSelector))).join(' | ') ||
         '<none>',
       there: [labelsText(metadata.labels)],
+      ...(by.length === 0 && namespaceMismatchOf(monitor, snapshot)),
     },
     {
       name: 'service',
@@ -141,9 +197,7 @@ export function selectorChainOf(
       name: 'port',
       count: sum(offered),
       wanted: names.join(', '),
-      there: few(
-        chosen.flatMap((each) => (each.spec?.ports ?? []).map(({ name = '' }) => name || '<unnamed>')),
-      ),
+      there: few(portsThere),
     },
   ];
   const last = all.findIndex(({ count }) => count === 0);

@@ -63,7 +63,13 @@ export function selectionOf({ cluster }: Reading, monitor: ServiceMonitor): Sele
     all<Service>('services'),
   ];
   const slices = all('endpointslices.discovery.k8s.io');
-  const { gates } = selectorChainOf(monitor, { prometheuses, namespaces, services, slices });
+  const { gates } = selectorChainOf(monitor, {
+    prometheuses,
+    namespaces,
+    services,
+    slices,
+    pods: all('pods'),
+  });
   const { metadata, spec } = monitor;
   const near = services.filter((one) =>
     monitorsNamespace(metadata.namespace, spec.namespaceSelector, one.metadata.namespace),

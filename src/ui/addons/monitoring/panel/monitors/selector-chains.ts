@@ -25,6 +25,7 @@ export function selectorChainsAt(trace: TraceWindow, us: number): readonly Selec
     ),
     services: all('services'),
     slices: all('endpointslices.discovery.k8s.io'),
+    pods: all('pods'),
   };
   return all<ServiceMonitor>(`servicemonitors.${MONITORING_GROUP}`)
     .slice(0, CHAINS_MAX)
