@@ -106,7 +106,7 @@ describe('a chapter that plays by itself', () => {
       await page.type('kubectl delete pods -l app=idle'),
     );
     expect({ ending, phases }).toEqual({ ending: 'done', phases: ['Running'] });
-    expect(captions.join('\n')).toMatch(/kube-scheduler binds[^]*has not exited after SIGTERM/);
+    expect(captions.join('\n')).toMatch(/kube-scheduler binds[^]*has not exited after the stop signal/);
   });
 
   test('leaves out a command that overlaps it', async () => {
