@@ -11,7 +11,8 @@ const WATCHERS_MAX = 4;
 function readOutcome({ model, facts }: StageProps): TextCode {
   const isList = facts.attributes.verb === 'list' || facts.attributes.verb === 'watch';
   const isOfPastRevision = /resourceVersionMatch=Exact|continue=/.test(model.request.label);
-  return isList && !isOfPastRevision ? 'xray.api.listFromCache' : 'xray.api.nothingWritten';
+  const hasCache = facts.attributes.resource !== 'events';
+  return isList && hasCache && !isOfPastRevision ? 'xray.api.listFromCache' : 'xray.api.nothingWritten';
 }
 
 export function Storage({ model, facts }: StageProps): ReactNode {
