@@ -1,10 +1,36 @@
+import type { PageCommandId } from '../../ui/panels/commands/commands.ts';
 import { permits } from '../../ui/session/permissions.ts';
 import type { SessionState } from '../../ui/session/state.ts';
 
+const setOf = (...ids: readonly PageCommandId[]): ReadonlySet<string> => new Set(ids);
+
+const TABS_AND_HELP = ['terminal', 'manifest', 'shortcuts'] as const;
+
 /** A lab has keys for its map and timeline, and in exam mode only those for its tabs. */
-const IN_EXAM = /^(?:terminal|manifest|shortcuts)$/;
-const IN_LAB =
-  /^(?:terminal|manifest|shortcuts|undo|redo|play|(?:hop|request|bookmark)-.*|home|end|slower|faster|view|follow|zoom-.*|fit|filter|up)$/;
+const IN_EXAM = setOf(...TABS_AND_HELP);
+const IN_LAB = setOf(
+  ...TABS_AND_HELP,
+  'undo',
+  'redo',
+  'play',
+  'hop-forward',
+  'hop-back',
+  'request-forward',
+  'request-back',
+  'bookmark-forward',
+  'bookmark-back',
+  'home',
+  'end',
+  'slower',
+  'faster',
+  'view',
+  'follow',
+  'zoom-in',
+  'zoom-out',
+  'fit',
+  'filter',
+  'up',
+);
 
 export const isKeyAvailable = (id: string, state: SessionState): boolean =>
-  permits(state, 'allKeys') || (permits(state, 'map') ? IN_LAB : IN_EXAM).test(id);
+  permits(state, 'allKeys') || (permits(state, 'map') ? IN_LAB : IN_EXAM).has(id);

@@ -24,8 +24,8 @@ import { closeCard } from '../../session/close-card.ts';
 export type CommandGroup = 'do' | 'time' | 'view';
 
 /** Something that a key, the palette or a menu can ask for. */
-export interface PageCommand {
-  readonly id: string;
+export interface PageCommand<Id extends string = string> {
+  readonly id: Id;
   readonly group: CommandGroup;
   readonly name: TextCode;
   /** As the list of shortcuts shows them. */
@@ -33,13 +33,13 @@ export interface PageCommand {
   readonly run: (session: Session) => void;
 }
 
-function command(
-  id: string,
+function command<Id extends string>(
+  id: Id,
   group: CommandGroup,
   name: TextCode,
   keys: string,
   run: (session: Session) => void,
-): PageCommand {
+): PageCommand<Id> {
   return { id, group, name, keys, run };
 }
 
@@ -105,8 +105,7 @@ const WITHOUT_CLUSTER =
 
 export const needsCluster = (id: string): boolean => !WITHOUT_CLUSTER.test(id);
 
-/** Every command of the page, in the order of the palette. */
-export const pageCommands: readonly PageCommand[] = [
+const COMMANDS = [
   command('first-pod', 'do', 'shell.runPod', '', (session) => void session.runFirstPod()),
   command(
     'first-page',
@@ -215,6 +214,11 @@ export const pageCommands: readonly PageCommand[] = [
   command('palette', 'view', 'shell.search', 'Ctrl K', (session) => session.set({ overlay: 'palette' })),
   command('up', 'view', 'shell.key.esc', 'Esc', goUp),
 ];
+
+export type PageCommandId = (typeof COMMANDS)[number]['id'];
+
+/** Every command of the page, in the order of the palette. */
+export const pageCommands: readonly PageCommand[] = COMMANDS;
 
 /** What the palette lists: the page's commands and, before Faults as in the tab row, the add-ons' panels. */
 export function paletteCommands(): readonly PageCommand[] {
