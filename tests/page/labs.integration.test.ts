@@ -352,3 +352,14 @@ test('in a lab, ? lists the keys that work there, and those of the terminal', as
   await expect(sheet).toContainText('Leave the terminal');
   await expect(sheet).not.toContainText(/Search or run|Heal all|Play or pause|While presenting/);
 });
+
+test('in the list of labs, ? lists the keys, and those for a cluster do nothing', async () => {
+  const page = await openPage('/?mode=labs');
+  const row = page.locator(`[data-lab="${LAB}"]`);
+  await row.press('t');
+  await row.press('?');
+  const sheet = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
+  await expect(sheet).toContainText('Leave the terminal');
+  await expect(sheet).not.toContainText(/Search or run|Heal all|Play or pause|While presenting/);
+  expect(page.url()).toContain('mode=labs');
+});

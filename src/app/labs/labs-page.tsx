@@ -1,10 +1,12 @@
 /** The places of Labs. The page's own session waits meanwhile. */
 import { LabsMode } from '../../ui/labs/player/labs-mode.tsx';
 import { followLabs, prepareLabs } from '../../ui/labs/player/labs-url.ts';
+import { useSessionState } from '../../ui/session/hooks.ts';
 import type { PlaceOf } from '../../ui/session/place.ts';
 import type { PlaceDefinition } from '../../ui/session/places/navigator.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { connectEngine } from '../connect.ts';
+import { useShortcuts } from '../palette/shortcut-listener.ts';
 import { Sheets } from '../sheets.tsx';
 import css from '../shell.module.css';
 import { Workspace } from './workspace.tsx';
@@ -12,6 +14,8 @@ import { Workspace } from './workspace.tsx';
 export { whenLabSettles } from '../../ui/labs/player/when-lab-settles.ts';
 
 function LabsPage() {
+  // In a lab, the workspace listens with the lab's session.
+  useShortcuts(useSessionState(({ place }) => place.kind === 'labs'));
   return (
     <div className={css.page}>
       <LabsMode connect={connectEngine} workspace={<Workspace />} />

@@ -32,5 +32,8 @@ const IN_LAB = setOf(
   'up',
 );
 
-export const isKeyAvailable = (id: string, state: SessionState): boolean =>
-  permits(state, 'allKeys') || (permits(state, 'map') ? IN_LAB : IN_EXAM).has(id);
+export function isKeyAvailable(id: string, state: SessionState): boolean {
+  // The list of labs and the teacher's pages have no cluster.
+  if (state.place.kind === 'labs') return id === 'shortcuts';
+  return permits(state, 'allKeys') || (permits(state, 'map') ? IN_LAB : IN_EXAM).has(id);
+}

@@ -5,7 +5,6 @@ import { Sheet } from '../../ui/kit/sheet.tsx';
 import { useSession, useSessionState } from '../../ui/session/hooks.ts';
 import { type PresenterCommand, presenterCommands } from '../../ui/lecture/presenter/presenter-commands.ts';
 import { keyIdOf, presenterKeyLabel, singleKeyOf } from '../../ui/lecture/presenter/presenter-keys.ts';
-import { permits } from '../../ui/session/permissions.ts';
 import { isPresentationLayout } from '../../ui/session/presenting.ts';
 import '../../ui/lecture/presenter/texts.ts';
 import { singleKeyLabel } from '../../ui/panels/commands/keys.ts';
@@ -126,7 +125,7 @@ export function Shortcuts() {
   const open = useSessionState((state) => state.overlay === 'shortcuts');
   const isShown = useSessionState(isPresentationLayout);
   const own = useSessionState((state) => state.ownKeys);
-  const canPresent = useSessionState((state) => permits(state, 'allKeys'));
+  const canPresent = useSessionState((state) => isKeyAvailable('present', state));
   const rows = ROWS.filter(([, ...keys]) =>
     keys.every((key) => typeof key === 'string' || isKeyAvailable(key.of, session.state)),
   );
