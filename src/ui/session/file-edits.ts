@@ -10,7 +10,7 @@ import { HOME, UPLOAD } from '../../protocol/terminal.ts';
 import type { KubectlDetail } from '../../protocol/view-state.ts';
 import type { Draft } from '../storage/drafts.ts';
 import { commandsIn } from '../trace/terminal-commands.ts';
-import { lessonOf } from './place.ts';
+import { labRulesOf, lessonOf } from './place.ts';
 import { whenApplied } from './player/load-chapter.ts';
 import { draftsOf } from './session-drafts.ts';
 import type { Session } from './session.ts';
@@ -242,4 +242,13 @@ export function fileEditsOf(session: Session): FileEdits {
   const edits = editsBySession.get(session) ?? new FileEdits(session);
   editsBySession.set(session, edits);
   return edits;
+}
+
+/** In the past, a save would start a branch that the student has not asked for. A stopped engine never ends one. */
+export const canSaveInLab = ({ state, playhead }: Session): boolean =>
+  labRulesOf(state) !== undefined && state.replay === null && !playhead.isInPast && state.engine !== 'broken';
+
+/** A lab's checks read the disk, and an exam may end without another command. */
+export function saveInLab(session: Session): void {
+  if (canSaveInLab(session)) void fileEditsOf(session).save();
 }

@@ -5,6 +5,7 @@ import { type CheckResult, isStudentAction } from '../../../protocol/lab.ts';
 import type { Session } from '../../session/session.ts';
 import { checkLab } from '../state/check-lab.ts';
 import { currentTask, type LabTask, labsStore, updateAttempt, updateTask } from '../state/store.ts';
+import { saveFilesOnLeaving } from './keep-typed-files.ts';
 import { measureTime } from './time-spent.ts';
 
 const CHECK_EVERY_IN_MS = 1_000;
@@ -89,10 +90,12 @@ export function followTask(session: Session, lab: Lab): () => void {
     if (before.engine === 'starting' && isUp(session)) timer ??= setTimeout(() => void check());
   });
   const stopMeasuring = measureTime(lab, () => isUp(session));
+  const stopSavingFiles = saveFilesOnLeaving(session, lab);
   return () => {
     isStopped = true;
     clearTimeout(timer);
     stopMeasuring();
+    stopSavingFiles();
     unsubscribe();
   };
 }

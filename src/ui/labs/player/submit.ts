@@ -7,15 +7,9 @@ import type { Session } from '../../session/session.ts';
 import { recordGrade } from '../progress/store.ts';
 import { type ConnectEngine, checkByReplay, checkLab } from '../state/check-lab.ts';
 import { isSingleLab } from '../state/run.ts';
-import {
-  currentTask,
-  type LabsState,
-  type LabTask,
-  labsStore,
-  updateAttempt,
-  updateTask,
-} from '../state/store.ts';
+import { currentTask, type LabsState, type LabTask, labsStore, updateTask } from '../state/store.ts';
 import { recordAttempt } from './follow-task.ts';
+import { keepTypedFiles } from './keep-typed-files.ts';
 import { catchUpWithClock } from './time-spent.ts';
 
 /** The running cluster saves a replay. If it fails or is closed meanwhile, the replay takes over. */
@@ -86,15 +80,6 @@ export function submitTask(connect: ConnectEngine, { givesUp = false } = {}): Pr
     if (endsTask) session.playhead.pause();
     storeGrade(task, grade, endsTask);
   });
-}
-
-/** Time can run out while the student types in the Editor. The attempt ends at once, so it cannot wait for the save. */
-function keepTypedFiles(session: Session, lab: Lab): void {
-  const edits = fileEditsOf(session);
-  const action = edits.saveAction;
-  if (action === undefined) return;
-  updateAttempt(lab, ({ actions, endUs }) => ({ actions: [...actions, { atUs: endUs, action }] }));
-  void edits.save();
 }
 
 /** Ends all open tasks at once. `gradeEndedTasks` then grades them. */

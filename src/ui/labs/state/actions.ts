@@ -2,7 +2,7 @@
 import { type Attempt, type Grade, HINT_COSTS, labAtRevision, type LabRef } from '../../../labs/attempt.ts';
 import { labCards, loadLabSource } from '../../../labs/catalog.ts';
 import { type Lab, LAB_REVISION } from '../../../labs/format/lab.ts';
-import { fileEditsOf } from '../../session/file-edits.ts';
+import { fileEditsOf, saveInLab } from '../../session/file-edits.ts';
 import { isInLabs, isPlaceReady } from '../../session/place.ts';
 import { goTo } from '../../session/places/navigator.ts';
 import type { Session } from '../../session/session.ts';
@@ -205,9 +205,10 @@ export function leaveRun(page: OverviewPage): void {
   labsStore.setState({ ...NO_RUN, page });
 }
 
-/** The click that leaves a task also leaves its Editor, whose save must reach the attempt first. */
+/** The Editor's text must reach the attempt first. On a tablet, a tap on a button leaves the focus in the Editor. */
 function afterEditorSave(leave: () => void): void {
   const { session } = labsStore.getState();
+  if (session !== null) saveInLab(session);
   const saving = session === null ? undefined : fileEditsOf(session).pendingSave;
   if (saving === undefined) leave();
   else void saving.finally(() => labsStore.getState().session === session && leave());

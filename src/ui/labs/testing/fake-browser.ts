@@ -32,6 +32,7 @@ export class FakeBrowser {
     vi.stubGlobal('navigator', hasLocks ? { locks: { request: this.#requestLock } } : {});
     vi.stubGlobal('BroadcastChannel', hasBroadcasts ? channelClass() : undefined);
     vi.stubGlobal('document', { visibilityState: 'visible' });
+    vi.stubGlobal('window', new EventTarget());
     vi.stubGlobal('requestAnimationFrame', () => 0);
     vi.stubGlobal('cancelAnimationFrame', () => undefined);
     this.#failWhen(IDBObjectStore.prototype, 'put', () => this.full !== 'nothing');

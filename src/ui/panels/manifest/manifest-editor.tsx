@@ -4,9 +4,9 @@ import type { EditorView } from '@codemirror/view';
 import { type ComponentProps, type KeyboardEvent, type RefObject, useMemo, useRef, useState } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import type { LinkMark } from '../../objects/preview/draft-store.ts';
-import { fileEditsOf } from '../../session/file-edits.ts';
+import { fileEditsOf, saveInLab } from '../../session/file-edits.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
-import { labRulesOf, lessonOf } from '../../session/place.ts';
+import { lessonOf } from '../../session/place.ts';
 import { resolvePath } from '../../widgets/manifest/command-files.ts';
 import { selectFile } from '../../widgets/manifest/open-in-editor.ts';
 import { ApplyDetails } from './apply-details.tsx';
@@ -74,14 +74,9 @@ function Editor() {
     event.preventDefault();
     void edits.save();
   };
-  // A lab's checks read the disk, and an exam may end without another command.
-  const saveInLab = () => {
-    const { state, playhead } = session;
-    if (labRulesOf(state) !== undefined && state.replay === null && !playhead.isInPast) void edits.save();
-  };
   if (!files.isKnown) return <p className={css.message}>{t('shell.loading')}</p>;
   return (
-    <Pane onKeyDown={saveOnKey} onBlur={saveInLab}>
+    <Pane onKeyDown={saveOnKey} onBlur={() => saveInLab(session)}>
       <div className={css.layout} data-shows-tree={treeShownAt === openPath}>
         <FileTree
           files={files}

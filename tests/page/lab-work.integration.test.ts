@@ -1,0 +1,101 @@
+/** A student's work survives interruptions, also on a tablet, which sends no `blur` for a tap and no `beforeunload`. */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { splitLabFile } from '../../src/labs/format/lab-file.ts';
+import type { LabRun } from '../../src/ui/labs/state/run.ts';
+import { TestBrowser } from './driver/test-browser.ts';
+import type { TestPage } from './driver/test-page.ts';
+import { editorText } from './support/editor.ts';
+import { labsOf, openRun, rewindLab, runInLab, waitForLab } from './support/labs.ts';
+import { terminalOf, typeLine } from './support/terminal.ts';
+
+const LIMIT_IN_SECONDS = 600;
+const ANSWER = '# from-the-editor';
+const { source } = splitLabFile(
+  'typed.lab',
+  [
+    'kind: build\nchecks:\n  typed: { expect: { run: "grep -rs from-the-editor /root" } }\nsolutions: [ls]',
+    '--- en\n# Write a file\n## task\nWrite it.\n## check.typed\nTyped\n',
+  ].join('\n'),
+);
+const EXAM: LabRun = {
+  title: 'Quiz',
+  mode: 'exam',
+  limitInSeconds: LIMIT_IN_SECONDS,
+  labs: [1, 2].map((seed) => ({ id: source.id, seed, source })),
+};
+
+const button = (page: TestPage, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+const editorOf = (page: TestPage) => page.locator('[role="tabpanel"]:not(:has(.xterm)) .cm-content');
+const passDeadline = (page: TestPage) => page.profile.clock.jump(LIMIT_IN_SECONDS * 1_000);
+const commandsOf = (page: TestPage) =>
+  labsOf(page).tasks[0]?.attempt.actions.flatMap(({ action }) =>
+    action.kind === 'kubectl' ? action.line : [],
+  );
+
+async function typeInEditor(page: TestPage): Promise<void> {
+  await page.getByRole('tab', { name: 'Editor' }).click();
+  await editorOf(page).focus();
+  await page.keyboard.type(ANSWER);
+}
+
+/** Safari leaves the focus where it is when a button is tapped. */
+async function tap(page: TestPage, role: 'button' | 'radio', name: string | RegExp): Promise<void> {
+  const element = await page.getByRole(role, { name, exact: true }).element();
+  await page.input(() => element.click());
+}
+
+function hide(page: TestPage): Promise<void> {
+  const { document, Event } = page.window;
+  Object.defineProperties(document, { hidden: { value: true }, visibilityState: { value: 'hidden' } });
+  return page.input(() => document.dispatchEvent(new Event('visibilitychange', { bubbles: true })));
+}
+
+/** The browser discards the hidden tab without another event, and loads it again when the student returns. */
+async function discard(page: TestPage, meanwhile?: () => void): Promise<void> {
+  await hide(page);
+  const address = page.url();
+  page.window.dispatchEvent = () => true;
+  await page.close();
+  meanwhile?.();
+  await page.goto(address);
+}
+
+test('text in the Editor is graded after a tap on another task', async () => {
+  const page = await openRun(new TestBrowser(), EXAM);
+  await typeInEditor(page);
+  await tap(page, 'button', /^Task 2:/);
+  await expect(button(page, /^Task 2:/)).toHaveAttribute('aria-current', 'step');
+  passDeadline(page);
+  await expect(page.getByText('100 of 200 points')).toBeVisible();
+});
+
+test('text in the Editor is graded if time runs out while the tab is discarded', async () => {
+  const page = await openRun(new TestBrowser(), EXAM);
+  await typeInEditor(page);
+  await discard(page, () => passDeadline(page));
+  await expect(page.getByText('100 of 200 points')).toBeVisible();
+});
+
+test('text in the Editor is graded if time runs out after Back', async () => {
+  const page = await openRun(new TestBrowser(), EXAM);
+  await button(page, 'Leave lab').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Leave lab' }).click();
+  await button(page, 'Continue').click();
+  await waitForLab(page);
+  await typeInEditor(page);
+  await page.travel(-1);
+  await expect(page.getByText('In progress: Quiz')).toBeVisible();
+  passDeadline(page);
+  await page.travel(1);
+  await expect(page.getByText('100 of 200 points')).toBeVisible();
+});
+
+test('text in the Editor is graded if time runs out in the Playground', async () => {
+  const page = await openRun(new TestBrowser(), EXAM);
+  await typeInEditor(page);
+  await tap(page, 'radio', 'Playground');
+  await page.eventually(() => page.url()).toContain('mode=playground');
+  passDeadline(page);
+  await page.travel(-1);
+  await expect(page.getByText('100 of 200 points')).toBeVisible();
+});
