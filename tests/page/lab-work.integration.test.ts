@@ -99,3 +99,29 @@ test('text in the Editor is graded if time runs out in the Playground', async ()
   await page.travel(-1);
   await expect(page.getByText('100 of 200 points')).toBeVisible();
 });
+
+test('a discarded tab keeps the last keys in vi while the disk is slow', async () => {
+  const page = await openRun(new TestBrowser(), EXAM);
+  const text = page.getByRole('textbox', { name: 'Editor: ~/notes' });
+  await typeLine(page, 'vi notes');
+  await expect(text).toBeFocused();
+  const { prototype } = page.window['IDBObjectStore'] as typeof IDBObjectStore;
+  const neverAnswered = () => new Promise(() => undefined) as never;
+  const get = vi.spyOn(prototype, 'get').mockImplementation(neverAnswered);
+  onTestFinished(() => get.mockRestore());
+  await page.keyboard.type('ievery key');
+  await discard(page, () => get.mockRestore());
+  await page.eventually(() => editorText(text)).toBe('every key');
+});
+
+test('kubectl edit keeps its text through a change of language and theme, and a discarded tab', async () => {
+  const page = await openRun(new TestBrowser(), EXAM);
+  const text = page.locator('[data-file-editor] .cm-content');
+  await typeLine(page, 'kubectl edit namespace default');
+  await expect(text).toBeFocused();
+  await page.keyboard.type('imine');
+  await page.input(() => page.session.set({ locale: 'zh-CN', theme: 'light' }));
+  await page.eventually(() => editorText(text)).toMatch(/^mine/);
+  await discard(page);
+  await page.eventually(() => editorText(text)).toMatch(/^mine/);
+});

@@ -17,6 +17,8 @@ function storedDrafts(scope: string, copiedScope?: string): Drafts {
   const drafts = new Drafts(records, scope, copiedScope);
   stored.set(scope, drafts);
   window.addEventListener('pagehide', () => drafts.flush());
+  // A tablet may discard a hidden tab without `pagehide`.
+  window.addEventListener('visibilitychange', () => drafts.flush());
   return drafts;
 }
 
