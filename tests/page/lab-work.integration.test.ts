@@ -114,6 +114,49 @@ test('a discarded tab keeps the last keys in vi while the disk is slow', async (
   await page.eventually(() => editorText(text)).toBe('every key');
 });
 
+test('a discarded tab keeps queued and half-typed commands, and runs them only on Enter', async () => {
+  const page = await openRun(new TestBrowser(), EXAM);
+  for (const line of ['sleep 600', 'echo queued', 'cat <<EOF', 'first']) await typeLine(page, line);
+  await page.keyboard.type('seco');
+  await discard(page);
+  await waitForLab(page);
+  await expect(terminalOf(page)).toContainText(/echo queued.*cat <<EOF.*first.*seco/s);
+  expect(commandsOf(page)).toEqual(['sleep 600']);
+  await page.keyboard.type('nd\nEOF\n');
+  await page.getByRole('tabpanel').getByRole('button', { name: 'Skip ahead' }).click();
+  await page
+    .eventually(() => commandsOf(page))
+    .toEqual(['sleep 600', 'echo queued', 'cat <<EOF\nfirst\nsecond\nEOF']);
+  await page.reload();
+  await waitForLab(page);
+  await typeLine(page, 'echo last');
+  await page.eventually(() => commandsOf(page)?.slice(3)).toEqual(['echo last']);
+});
+
+test('queued commands are still there after a visit to the Playground', async () => {
+  const page = await openRun(new TestBrowser(), EXAM);
+  for (const line of ['sleep 600', 'echo queued']) await typeLine(page, line);
+  await page.getByRole('radio', { name: 'Playground' }).click();
+  await page.eventually(() => page.url()).toContain('mode=playground');
+  await page.travel(-1);
+  await waitForLab(page);
+  await expect(terminalOf(page)).toContainText('echo queued');
+});
+
+test('Restart task drops the queued commands', async () => {
+  const page = await openRun(new TestBrowser(), EXAM);
+  for (const line of ['sleep 600', 'echo queued']) await typeLine(page, line);
+  await button(page, 'More actions').click();
+  await page.getByRole('menuitem', { name: /^Restart/ }).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Restart/ })
+    .click();
+  await waitForLab(page);
+  await typeLine(page, 'echo again');
+  await page.eventually(() => commandsOf(page)).toEqual(['echo again']);
+});
+
 test('kubectl edit keeps its text through a change of language and theme, and a discarded tab', async () => {
   const page = await openRun(new TestBrowser(), EXAM);
   const text = page.locator('[data-file-editor] .cm-content');

@@ -1,10 +1,11 @@
 import { bridgeTarget } from '../../session/kubectl-bridge/terminal-state.ts';
 import type { Session } from '../../session/session.ts';
 import { whenReady } from '../../session/when-ready.ts';
-import { suspendTerminals, terminalInputOf } from '../../widgets/terminal-input/terminal-input.ts';
+import { suspendTerminals } from '../../widgets/terminal-input/terminal-input.ts';
 import type { ConnectEngine } from '../state/check-lab.ts';
 import { currentTask, labsStore, updateTask } from '../state/store.ts';
 import { followTask } from './follow-task.ts';
+import { keepTerminalInput } from './keep-terminal-input.ts';
 import { openLabSession } from './lab-session.ts';
 
 /** The clock starts when the first cluster is ready. */
@@ -25,8 +26,7 @@ export function playTask(
   const isExam = labsStore.getState().run?.mode === 'exam';
   const { session, reveal, close } = openLabSession(page, connect, task, isExam);
   let stopFollowing = task.attempt.isSubmitted ? undefined : followTask(session, task.lab);
-  if (!task.attempt.isSubmitted)
-    for (const input of task.typedAhead ?? []) terminalInputOf(session, input.terminal).resume(input);
+  const stopKeepingInput = task.attempt.isSubmitted ? undefined : keepTerminalInput(session, task);
   updateTask(task.lab, () => ({ typedAhead: [] }));
   // At once, and not when React cleans up: after a restart, the old cluster must not write to the attempt.
   const unsubscribe = labsStore.subscribe((state) => {
@@ -35,8 +35,10 @@ export function playTask(
     const stop = stopFollowing;
     stopFollowing = undefined;
     stop?.();
+    const isLeft = currentTask(state)?.lab !== task.lab;
+    if (stop !== undefined) stopKeepingInput?.({ isOver: !isLeft });
     if (!isReplaced) reveal();
-    else if (stop !== undefined && currentTask(state)?.lab !== task.lab) {
+    else if (stop !== undefined && isLeft) {
       const typedAhead = suspendTerminals(session);
       updateTask(task.lab, () => ({ typedAhead }));
     }
@@ -47,6 +49,7 @@ export function playTask(
   return () => {
     unsubscribe();
     stopFollowing?.();
+    stopKeepingInput?.({ isOver: false });
     close();
     labsStore.setState({ session: null });
     bridgeTarget.setState({ session: null });

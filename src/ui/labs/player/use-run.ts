@@ -44,7 +44,7 @@ const hasQueuedCommands = ({ attempt, typedAhead = [] }: LabTask): boolean =>
   !attempt.isSubmitted && typedAhead.some(({ commands }) => commands.length > 0);
 
 export function useRun(): void {
-  // Queued commands are not saved. The open task's terminals warn about their own.
+  // After a reload, queued commands no longer run by themselves. The open task's terminals warn about their own.
   useLeaveWarning(useLabs(({ tasks }) => tasks.some(hasQueuedCommands)));
   useDeadline();
   useTaskSession();

@@ -31,7 +31,7 @@ export interface LabTask {
   readonly unstableId?: string | undefined;
   /** In a mock exam, the student wants to come back to it. */
   readonly isFlagged?: boolean;
-  /** What waits in its terminals while another task is shown. It is not saved. */
+  /** What waits in its terminals while another task is shown. A reload finds only its text, in a draft. */
   readonly typedAhead?: readonly TypedAhead[];
 }
 
