@@ -168,3 +168,29 @@ test('kubectl edit keeps its text through a change of language and theme, and a 
   await discard(page);
   await page.eventually(() => editorText(text)).toMatch(/^mine/);
 });
+
+test('a mock exam whose time ran out is listed beside later work', async () => {
+  const browser = new TestBrowser();
+  const lab = {
+    title: '',
+    mode: 'practice',
+    limitInSeconds: null,
+    labs: [{ id: 'service-unreachable', seed: 1 }],
+  };
+  const runs = [{ ...EXAM, mockExam: { exam: 'cka', seed: 1 } }, lab];
+  for (const [i, run] of runs.entries()) {
+    const actions = [{ atUs: 0, action: { kind: 'kubectl', line: 'kubectl get pods' } }];
+    const tasks = run.labs.map(() => ({ attempt: { actions, endUs: 0 } }));
+    const saved = {
+      key: `run-${i}`,
+      run,
+      tasks,
+      current: 0,
+      deadlineInMs: i === 0 ? 1 : null,
+      savedAtInMs: i,
+    };
+    browser.localStorage.setItem(`kube-orrery.lab-run.${saved.key}`, JSON.stringify(saved));
+  }
+  const page = await browser.open('/?mode=labs');
+  await expect(page.getByText('In progress: CKA mock exam')).toBeVisible();
+});

@@ -9,7 +9,7 @@ import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
 import { startRun } from '../state/actions.ts';
 import { randomSeed } from '../state/run.ts';
-import { isUnfinished, type SavedRun } from '../state/saved-runs.ts';
+import { actionCountOf, isUnfinished, type SavedRun } from '../state/saved-runs.ts';
 import { listedLabs, nextLab } from './find-labs.ts';
 import css from './lab-index.module.css';
 import { mockExamTitle, runTitleOf } from './mock-exam.ts';
@@ -86,8 +86,8 @@ export function Featured({ runs, ...props }: ChoiceProps & { readonly runs: read
 }
 
 /**
- * A running clock matters more than a later practice run. Assignments are listed nowhere else, and the
- * latest finished one may still have to be handed in.
+ * A running clock matters more than a later practice run. Assignments and open mock exams are listed nowhere
+ * else, and the latest finished assignment may still have to be handed in.
  */
 function runsToReturnTo(runs: readonly SavedRun[]): readonly SavedRun[] {
   const open = runs.filter(isUnfinished);
@@ -96,7 +96,8 @@ function runsToReturnTo(runs: readonly SavedRun[]): readonly SavedRun[] {
     open.find(({ tasks }) => tasks.some(({ attempt }) => attempt.actions.length > 0));
   const assignments = runs.filter(({ run }) => run.handIn !== undefined);
   const finished = assignments.find((saved) => !isUnfinished(saved));
-  return [...new Set([first, ...assignments.filter(isUnfinished), finished])].filter(
+  const exams = open.filter((saved) => saved.run.mockExam !== undefined && actionCountOf(saved) > 0);
+  return [...new Set([first, ...exams, ...assignments.filter(isUnfinished), finished])].filter(
     (saved) => saved !== undefined,
   );
 }
