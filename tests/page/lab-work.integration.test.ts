@@ -194,3 +194,21 @@ test('a mock exam whose time ran out is listed beside later work', async () => {
   const page = await browser.open('/?mode=labs');
   await expect(page.getByText('In progress: CKA mock exam')).toBeVisible();
 });
+
+test('the page asks before it closes while a run cannot be saved', async () => {
+  const browser = new TestBrowser();
+  const page = await openRun(browser, EXAM);
+  const { prototype } = page.window['IDBObjectStore'] as typeof IDBObjectStore;
+  const put = vi.spyOn(prototype, 'put').mockImplementation(() => {
+    throw new page.window.DOMException('full', 'QuotaExceededError');
+  });
+  onTestFinished(() => put.mockRestore());
+  const asksBeforeLeaving = () =>
+    !page.window.dispatchEvent(new page.window.Event('beforeunload', { cancelable: true }));
+  browser.isLocalStorageFull = true;
+  await typeLine(page, 'echo unsaved');
+  await expect(page.getByText(/^Your work is not being saved/)).toBeVisible();
+  await page.eventually(asksBeforeLeaving).toBe(true);
+  put.mockRestore();
+  await page.eventually(asksBeforeLeaving).toBe(false);
+});

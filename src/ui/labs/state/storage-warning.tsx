@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useText } from '../../kit/i18n.ts';
 import { StatusShape } from '../../kit/status-glyph.tsx';
+import { useLeaveWarning } from '../../kit/use-leave-warning.ts';
 import { records, type StorageFailure } from '../../storage/record-store.ts';
 import css from './storage-warning.module.css';
 import './texts.ts';
@@ -22,6 +23,7 @@ export const useStorageFailure = (prefixes: Props['prefixes']): StorageFailure |
 export function StorageWarning({ prefixes, children }: Props) {
   const t = useText();
   const failure = useStorageFailure(prefixes);
+  useLeaveWarning(failure !== undefined);
   if (failure === undefined) return null;
   return (
     <p className={css.warning} role="alert">
