@@ -212,3 +212,29 @@ test('the page asks before it closes while a run cannot be saved', async () => {
   put.mockRestore();
   await page.eventually(asksBeforeLeaving).toBe(false);
 });
+
+test('commands that were rewound and typed over stay in the branch menu after a reload', async () => {
+  const page = await openRun(new TestBrowser(), { ...EXAM, mode: 'practice', limitInSeconds: null });
+  const reloadAndSwitchTo = async (branch: RegExp) => {
+    await page.reload();
+    await waitForLab(page);
+    await button(page, /^Branch: /).click();
+    await page.getByRole('menu').getByText(branch).click();
+  };
+  await page.wait(2_000);
+  await runInLab(page, 'echo from-the-editor > answer');
+  await page.input(() => {
+    labsOf(page).session?.playhead.pause();
+    rewindLab(page);
+  });
+  await typeLine(page, 'echo look');
+  await page.eventually(() => commandsOf(page)).toEqual(['echo look']);
+  await reloadAndSwitchTo(/^main$/);
+  await page.eventually(() => commandsOf(page)).toEqual(['echo from-the-editor > answer']);
+  await expect(terminalOf(page)).toContainText('> answer');
+  await reloadAndSwitchTo(/^branch.2$/i);
+  await page.eventually(() => commandsOf(page)).toEqual(['echo look']);
+  await reloadAndSwitchTo(/^main$/);
+  await button(page, 'Submit task').click();
+  await expect(page.locator('[data-verdict]')).toContainText('Passed');
+});

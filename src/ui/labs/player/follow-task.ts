@@ -28,14 +28,28 @@ function expectedJournal({ state }: Session): readonly JournalEntry[] | undefine
   return journal;
 }
 
-/** The attempt is the current branch's journal. */
-export function recordAttempt(session: Session, lab: Lab): void {
-  const journal = expectedJournal(session);
-  if (!isUp(session) || journal === undefined) return;
+function actionsOf(journal: readonly JournalEntry[]): readonly JournalEntry[] {
   const actions =
     actionsByJournal.get(journal) ??
     journal.map(({ atUs, action: { retargeted: _retargeted, ...action } }) => ({ atUs, action }));
   actionsByJournal.set(journal, actions);
+  return actions;
+}
+
+function branchesOf({ state }: Session): LabTask['branches'] {
+  if (state.branches.length < 2) return undefined;
+  return state.branches.map(({ id, name, journal }) =>
+    id === state.branch ? { name } : { name, actions: actionsOf(journal) },
+  );
+}
+
+/** The attempt is the current branch's journal. */
+export function recordAttempt(session: Session, lab: Lab): void {
+  const journal = expectedJournal(session);
+  if (!isUp(session) || journal === undefined) return;
+  const actions = actionsOf(journal);
+  // First, because the change of the attempt saves the run.
+  updateTask(lab, ({ attempt }) => (attempt.isSubmitted ? {} : { branches: branchesOf(session) }));
   updateAttempt(lab, () => ({ actions, endUs: Math.max(nowUsOf(session), actions.at(-1)?.atUs ?? 0) }));
 }
 

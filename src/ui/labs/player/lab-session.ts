@@ -1,6 +1,4 @@
 /** Gives a task its own session and worker. The Playground's session is not touched. */
-import { recordOf } from '../../../labs/attempt.ts';
-import { stepsOf } from '../../../protocol/action.ts';
 import type { EnginePort } from '../../session/engine-port.ts';
 import { followPreferences, preferencesOf } from '../../session/follow-preferences.ts';
 import type { Session } from '../../session/session.ts';
@@ -11,6 +9,7 @@ import type { ConnectEngine } from '../state/check-lab.ts';
 import { runKeyOf } from '../state/run.ts';
 import { type LabTask, labsStore } from '../state/store.ts';
 import { withoutSetup, withStudentJournals } from './hide-setup.ts';
+import { branchStepsOf } from './task-branches.ts';
 
 export interface LabSession {
   readonly session: Session;
@@ -27,9 +26,10 @@ const hasStarterCode = ({ setup }: LabTask['lab']): boolean =>
 export function openLabSession(
   page: Session,
   connect: ConnectEngine,
-  { lab, attempt }: LabTask,
+  task: LabTask,
   isExam: boolean,
 ): LabSession {
+  const { lab, attempt } = task;
   const { startUs, world } = lab;
   let isRevealed = attempt.isSubmitted;
   const { run, review } = labsStore.getState();
@@ -54,8 +54,9 @@ export function openLabSession(
   });
   const stopFollowing = followPreferences(session, page);
   const playheadUs = Math.max(startUs, attempt.endUs, attempt.actions.at(-1)?.atUs ?? 0);
-  const place = { ...world, playheadUs, playedTo: {}, bookmarks: [] };
-  void session.start({ saved: { steps: stepsOf(recordOf(lab, attempt.actions)), place }, view: {} });
+  const { steps, endsUs } = branchStepsOf(task, playheadUs);
+  const place = { ...world, playheadUs, playedTo: endsUs, leftAt: endsUs, bookmarks: [] };
+  void session.start({ saved: { steps, place }, view: {} });
   let isClosed = false;
   void whenReady(session.store).then(() => isClosed || isRevealed || session.playhead.play());
 

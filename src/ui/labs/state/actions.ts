@@ -98,7 +98,7 @@ function freshTask(lab: Lab, { id, seed, source }: LabRef): LabTask {
     isSubmitted: false,
     revision: LAB_REVISION,
   };
-  return { lab, attempt, live: [], passingSinceUs: {}, grade: null };
+  return { lab, attempt, branches: undefined, live: [], passingSinceUs: {}, grade: null };
 }
 
 function runState(run: LabRun, labs: readonly Lab[], saved: SavedWork | undefined): Partial<LabsState> {

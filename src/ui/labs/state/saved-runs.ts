@@ -5,11 +5,11 @@ import { RELEASE } from '../../../protocol/release.ts';
 import { records, type StoredRecord } from '../../storage/record-store.ts';
 import { legacyKeys, readLegacyValue } from './legacy-storage.ts';
 import type { LabRun } from './run.ts';
-import type { LabsState, LabTask } from './store.ts';
+import type { LabsState, LabTask, TaskBranch } from './store.ts';
 
 export const RUN_KEY_PREFIX = 'lab-run.';
 
-export interface SavedTask extends Pick<LabTask, 'grade' | 'passingSinceUs' | 'isFlagged'> {
+export interface SavedTask extends Pick<LabTask, 'grade' | 'passingSinceUs' | 'isFlagged' | 'branches'> {
   readonly attempt: Omit<Attempt, 'source'>;
 }
 
@@ -32,9 +32,13 @@ export const actionCountOf = ({ tasks }: Pick<SavedWork, 'tasks'>): number =>
 
 /** Runs were stored without their release up to 0.4.0. */
 export function savedWorkFrom<T extends SavedWork>(release: string | undefined, work: T): T {
+  const from = release ?? '0.4.0';
+  const branchFrom = ({ name, actions }: TaskBranch) =>
+    actions ? attemptFrom(from, { name, actions }) : { name };
   const tasks = work.tasks.map((task) => ({
     ...task,
-    attempt: attemptFrom(release ?? '0.4.0', task.attempt),
+    attempt: attemptFrom(from, task.attempt),
+    ...(task.branches && { branches: task.branches.map(branchFrom) }),
   }));
   return { ...work, tasks };
 }
@@ -45,11 +49,12 @@ export function savedRunOf(key: string, { run, tasks, current, deadlineInMs }: L
   if (run === null) throw new Error('no run is open');
   // The run already holds the lab's source.
   const saved = tasks.map(
-    ({ attempt: { source: _source, ...attempt }, grade, passingSinceUs, isFlagged }) => ({
+    ({ attempt: { source: _source, ...attempt }, grade, passingSinceUs, isFlagged, branches }) => ({
       attempt,
       grade,
       passingSinceUs,
       ...(isFlagged && { isFlagged }),
+      ...(branches && { branches }),
     }),
   );
   return { key, run, tasks: saved, current, deadlineInMs, savedAtInMs: Date.now(), release: RELEASE };

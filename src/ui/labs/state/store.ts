@@ -17,10 +17,18 @@ export type OverviewPage = (typeof OVERVIEW_PAGES)[number];
 type OtherTabPage = 'open-elsewhere' | 'taken-over';
 export type LabsPage = OverviewPage | OtherTabPage | 'loading' | 'run' | 'results';
 
+export interface TaskBranch {
+  readonly name: string;
+  /** Absent for the current branch, whose actions are the attempt's. */
+  readonly actions?: Attempt['actions'];
+}
+
 export interface LabTask {
   readonly lab: Lab;
   /** Follows the cluster until `isSubmitted`, which ends the task. */
   readonly attempt: Attempt;
+  /** Undefined while there is only one. */
+  readonly branches?: readonly TaskBranch[] | undefined;
   /** The latest results of the checks that have no experiment. */
   readonly live: readonly CheckResult[];
   /** By check ID, the simulated instant since which it passes. */
