@@ -51,7 +51,8 @@ export interface LabCard {
 /** In a paragraph or list item, backticks mark code and `**` bold text. Nothing else is markup. */
 export type TextBlock =
   | { readonly kind: 'paragraph' | 'code'; readonly text: string }
-  | { readonly kind: 'list'; readonly items: readonly string[] };
+  /** `start` is the first number of a numbered list. */
+  | { readonly kind: 'list'; readonly start?: number; readonly items: readonly string[] };
 
 export type LabText = Localized<readonly TextBlock[]>;
 

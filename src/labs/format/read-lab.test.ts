@@ -72,6 +72,19 @@ test('a text has paragraphs, lists and code, and one language serves for both', 
   ]);
 });
 
+test('a list can be numbered, and a number that starts a wrapped line is no item', () => {
+  const task = 'Use port\n8080. Then:\n1. a\n443. b\n2. c\n\n```\nls\n```\n3. d\n- e';
+  const { lab } = readLabText(`${CHECK}\n--- en\n# Title\n## task\n${task}\n## check.ready\n1. Ready`);
+  expect(lab?.task.en).toEqual([
+    { kind: 'paragraph', text: 'Use port 8080. Then:' },
+    { kind: 'list', start: 1, items: ['a 443. b', 'c'] },
+    { kind: 'code', text: 'ls' },
+    { kind: 'list', start: 3, items: ['d'] },
+    { kind: 'list', items: ['e'] },
+  ]);
+  expect(lab?.checks[0]?.label.en).toBe('1. Ready');
+});
+
 describe('a bad file is refused with its line and cause', () => {
   test.each([
     ['    within: 1m', '    withn: 1m', 'Did you mean "within"?'],

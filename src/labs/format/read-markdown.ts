@@ -15,22 +15,44 @@ export interface Markdown {
   readonly sections: ReadonlyMap<string, Section>;
 }
 
+type List = Extract<TextBlock, { readonly kind: 'list' }>;
+
+const numberedItems = ({ start, items }: List): readonly string[] =>
+  start === undefined ? items : items.map((item, i) => `${start + i}. ${item}`);
+
 /** The text of blocks as one line, for labels and one-sentence texts. */
 export const plainText = (blocks: readonly TextBlock[]): string =>
-  blocks.flatMap((block) => (block.kind === 'list' ? block.items : [block.text])).join(' ');
+  blocks.flatMap((block) => (block.kind === 'list' ? numberedItems(block) : [block.text])).join(' ');
+
+/** The line as a list of one item. A wrapped line may start with a port, so there the number must be 1 or the next. */
+function itemIn(written: string, above: TextBlock | undefined): List | undefined {
+  const [, number, text] = /^(?:[-*]|(\d{1,9})\.) +(.*)/.exec(written) ?? [];
+  if (text === undefined) return undefined;
+  if (number === undefined) return { kind: 'list', items: [text] };
+  const start = Number(number);
+  const next = above?.kind === 'list' && above.start !== undefined ? above.start + above.items.length : 1;
+  const isWrapped = above !== undefined && above.kind !== 'code' && start !== 1 && start !== next;
+  return isWrapped ? undefined : { kind: 'list', start, items: [text] };
+}
+
+function addItem(blocks: TextBlock[], item: List): void {
+  const last = blocks.at(-1);
+  if (last?.kind === 'list' && (last.start === undefined) === (item.start === undefined))
+    blocks.splice(-1, 1, { ...last, items: [...last.items, ...item.items] });
+  else blocks.push(item);
+}
 
 /** Adds a line of prose. `continues` is false after a blank line. */
 function addLine(blocks: TextBlock[], written: string, continues: boolean): void {
   const line = written.replace(/^\\(?=[#\\-])/, '');
   const last = blocks.at(-1);
-  const item = /^[-*] +(.*)/.exec(written)?.[1];
-  if (last?.kind === 'list' && (item !== undefined || continues)) {
-    const items =
-      item === undefined
-        ? last.items.with(-1, joinWrappedLines(last.items.at(-1) ?? '', line))
-        : [...last.items, item];
-    blocks.splice(-1, 1, { kind: 'list', items });
-  } else if (item !== undefined) blocks.push({ kind: 'list', items: [item] });
+  const item = itemIn(written, continues ? last : undefined);
+  if (item !== undefined) addItem(blocks, item);
+  else if (last?.kind === 'list' && continues)
+    blocks.splice(-1, 1, {
+      ...last,
+      items: last.items.with(-1, joinWrappedLines(last.items.at(-1) ?? '', line)),
+    });
   else if (last?.kind === 'paragraph' && continues)
     blocks.splice(-1, 1, { kind: 'paragraph', text: joinWrappedLines(last.text, line) });
   else blocks.push({ kind: 'paragraph', text: line });

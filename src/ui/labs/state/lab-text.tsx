@@ -48,16 +48,14 @@ export function LabText({ text }: { readonly text: Blocks }) {
 }
 
 function Block({ block }: { readonly block: TextBlock }) {
-  if (block.kind === 'list')
-    return (
-      <ul>
-        {block.items.map((item, i) => (
-          <li key={i}>
-            <ProseLine text={item} />
-          </li>
-        ))}
-      </ul>
-    );
+  if (block.kind === 'list') {
+    const items = block.items.map((item, i) => (
+      <li key={i}>
+        <ProseLine text={item} />
+      </li>
+    ));
+    return block.start === undefined ? <ul>{items}</ul> : <ol start={block.start}>{items}</ol>;
+  }
   if (block.kind === 'code') return <pre>{block.text}</pre>;
   return (
     <p>
