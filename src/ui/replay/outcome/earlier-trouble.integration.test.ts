@@ -116,7 +116,7 @@ test('stopped controllers release no Pod, scale nothing and collect no garbage',
 });
 
 test('a list marks the count that stopped controllers leave out of date', () => {
-  expect(endOf('kubectl get deployment web')).not.toMatch('is down, so');
+  expect(endOf('kubectl get deployment web')).not.toMatch('is not working, so');
   prepare('kubectl delete $(kubectl get pods -l app=web -o name | head -1)', 5);
-  expect(endOf('kubectl get deployments')).toMatch(/kube-controller-manager is down, so.*out of date/);
+  expect(endOf('kubectl get deployments')).toMatch(/kube-controller-manager is not working, so.*out of date/);
 });

@@ -18,7 +18,7 @@ import { syncsAfter } from '../../story/motions/proxy.ts';
 import { accountOf, deliveriesOf, placeOf, senderOf, verbOf } from '../../story/motions/sender.ts';
 import { aliasOf, specOf, statusField } from '../../story/poses/fields.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
-import { isDown, isStopped } from '../parts/places.ts';
+import { downtimeOf } from '../parts/downtime.ts';
 import { type Chain, chainOf, type Turn } from './chain.ts';
 import {
   attemptsOf,
@@ -494,16 +494,15 @@ function withStop(stages: readonly Stage[], trouble: Trouble, result: Result): r
   // The chain has reached the nodes, so the controller has either done its part, or belongs to another chain.
   if (kind && end >= 0) return stages;
   const component = kind ? 'kube-controller-manager' : name;
-  const isOff = isDown(cluster, component);
-  const downNote = isStopped(cluster, component) ? 'replay.outcome.stopped' : 'replay.down';
-  const note = t(isOff ? downNote : 'replay.outcome.does.nothing');
+  const downtime = downtimeOf(cluster, component);
+  const note = t(downtime === 'down' ? 'replay.down' : `replay.outcome.${downtime ?? 'does.nothing'}`);
   return stages.toSpliced(end < 0 ? stages.length : end, 0, {
     place,
     names: [name],
     note,
     hops: [],
     isStop: true,
-    isDown: isOff,
+    isDown: downtime !== undefined,
     ...own,
   });
 }

@@ -60,6 +60,8 @@ test('nothing is promised of a stopped scheduler', () => {
     expect(storyProblems(steps, t)).toEqual([]);
     return steps.at(-1) as DrawnStep;
   }) as [DrawnStep, DrawnStep];
-  expect(t.say(uncordon.what)).toBe('New Pods are allowed on node-1, but kube-scheduler is down.');
-  expect(textsOf(drawingFrameOf(priority.draw, AREAS.wide, true))).toContain('is down, so it places no Pods');
+  expect(t.say(uncordon.what)).toBe('New Pods are allowed on node-1, but kube-scheduler is not working.');
+  expect(textsOf(drawingFrameOf(priority.draw, AREAS.wide, true))).toContain(
+    'is not working, so it places no Pods',
+  );
 });

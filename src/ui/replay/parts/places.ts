@@ -5,7 +5,7 @@ import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { type Cited, counted } from '../../../protocol/evidence.ts';
 import { etcdMembersViewAt } from '../../cluster-model/components/etcd-members.ts';
-import { isKubeletUnreachable, partFaultOn } from '../../cluster-model/components/part-fault.ts';
+import { isKubeletUnreachable } from '../../cluster-model/components/part-fault.ts';
 import { APISERVER } from '../../cluster-model/components/topology.ts';
 import { workersFirst } from '../../cluster-model/nodes/workers-first.ts';
 import { Snapshot } from '../../cluster-model/objects/snapshot.ts';
@@ -27,6 +27,7 @@ import { sheetSurface } from '../../shapes/things/record.ts';
 import { isOutdated } from '../../story/poses/fields.ts';
 import { foldedNodeView, podViewOf } from '../../story/poses/nodes.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
+import { downtimeOf } from './downtime.ts';
 import { absencePill } from './trails.ts';
 
 const NODES_MAX = 3;
@@ -102,11 +103,9 @@ export function foldedBox(
   );
 }
 
-/** True if no replica of the component runs. */
-export function isDown({ trace, us }: Snapshot, component: string): boolean {
-  const parts = trace.parts().filter((part) => part.startsWith(component));
-  return parts.length > 0 && parts.every((part) => ![null, 'slow'].includes(partFaultOn(trace, us, part)));
-}
+/** True if no replica of the component does its work. */
+export const isDown = (cluster: Snapshot, component: string): boolean =>
+  downtimeOf(cluster, component) !== undefined;
 
 /** True if etcd has no majority. An election does not count, because it ends by itself. */
 export function lacksQuorum({ trace, us }: Snapshot): boolean {
@@ -114,10 +113,6 @@ export function lacksQuorum({ trace, us }: Snapshot): boolean {
   const { canWrite, isElecting } = etcdMembersViewAt(trace, us, members);
   return members.length > 0 && !canWrite && !isElecting;
 }
-
-/** Of the ways to be down, the one that the user has called "stop". */
-export const isStopped = ({ trace, us }: Snapshot, component: string): boolean =>
-  trace.parts().every((part) => !part.startsWith(component) || partFaultOn(trace, us, part) === 'stop');
 
 export const sheetsBox = (colours: readonly string[], height: number, isCopy = false): Box =>
   row(

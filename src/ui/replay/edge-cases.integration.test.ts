@@ -1,0 +1,38 @@
+/** Captions and drawings that would hold for a usual command, but not for these. Each test has its own cluster. */
+import { expect, test } from 'vitest';
+import { actionFromLine, openStoryHarness } from '../narration/story/testing/story-harness.ts';
+import { SECOND_IN_US } from '../trace/hop-search.ts';
+import { storyWordsOf } from './testing/story-words.ts';
+
+function openCluster(profile: Parameters<typeof openStoryHarness>[1] = 'standard') {
+  const harness = openStoryHarness(42, profile);
+  const wait = (seconds: number) => harness.runTo(harness.trace.frontierUs + seconds * SECOND_IN_US);
+  wait(5);
+  return {
+    /** Does not wait for the story's end. */
+    begin(line: string, seconds = 1): void {
+      harness.act(actionFromLine(line, harness.roster));
+      wait(seconds);
+    },
+    wordsOf: (line: string) => storyWordsOf(harness, line, {}),
+  };
+}
+
+test.each([
+  ['kube-scheduler', 'kubectl run web --image=nginx:1.27', 'until the scheduler is back'],
+  ['kube-controller-manager', 'kubectl create deployment web --image=nginx:1.27', 'is not being reconciled'],
+])('%s does not count as working while it is cut off', (component, line, verdict) => {
+  const { begin, wordsOf } = openCluster();
+  begin(`cut ${component} kube-apiserver`);
+  const words = wordsOf(line);
+  expect(words).toContain(verdict);
+  expect(words).toContain('|cut off|');
+});
+
+test('a standby does not count as working before it has the Lease', () => {
+  const { begin, wordsOf } = openCluster('ha+standbys');
+  begin('kubectl cordon node-1');
+  for (const machine of ['cp-1', 'cp-2', 'cp-3']) begin(`crash kube-scheduler/${machine}`, 0.1);
+  begin('heal');
+  expect(wordsOf('kubectl uncordon node-1')).toContain('but kube-scheduler is not working');
+});
