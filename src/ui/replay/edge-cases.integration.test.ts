@@ -36,3 +36,12 @@ test('a standby does not count as working before it has the Lease', () => {
   begin('heal');
   expect(wordsOf('kubectl uncordon node-1')).toContain('but kube-scheduler is not working');
 });
+
+test('no container is said to stop while its runtime is down', () => {
+  const { begin, wordsOf } = openCluster();
+  begin(`kubectl run web --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-1"}}'`, 6);
+  begin('stop containerd/node-1');
+  const words = wordsOf('kubectl delete pod web');
+  expect(words).not.toMatch(/stop signal|SIGKILL|Stopping|\|stops?\|/);
+  expect(words).toContain('because its kubelet cannot reach the container runtime');
+});

@@ -7,6 +7,7 @@ import type { PartId } from '../../../protocol/ids.ts';
 import type { HopEvent, PhaseEvent, TraceEvent } from '../../../protocol/trace.ts';
 import { isApiRequest, isWatchEvent, nearestCause, type Write } from '../../cluster-model/objects/writes.ts';
 import { nodeNameOfPart } from '../../narration/captions/caption-names.ts';
+import { lacksRuntimeAt } from '../../story/poses/runtime-outage.ts';
 import type { Cause } from './cause.ts';
 import { isDeletion, nodeOf, type Result, uidOf } from './result.ts';
 
@@ -103,6 +104,9 @@ export function workEventsOf(writes: readonly Write[], result: Result): readonly
     if (!isDeletion(write)) return workNamed(STARTS, write, messagesAbout(write, result))[0] ?? [];
     // After a forced deletion, the kubelet may stop a Pod whose name has been taken over.
     const first = result.writes.find((one) => uidOf(one) === uidOf(write) && isDeletion(one)) ?? write;
+    const { trace, us } = result.cluster;
+    // The kubelet tries, but its calls fail.
+    if ([first.event.atUs, us].every((atUs) => lacksRuntimeAt(trace, atUs, nodeOf(write)))) return [];
     return workNamed(STOPS, write, messagesAfter(first, result))[0] ?? [];
   });
   return [...new Set(events)];

@@ -26,6 +26,7 @@ import { accountOf } from '../../story/motions/sender.ts';
 import { awaitsClaim } from '../../story/motions/waiting-claims.ts';
 import { changesTemplate } from '../../story/motions/write-caption.ts';
 import { endpointsOf, hasEverStarted, specOf } from '../../story/poses/fields.ts';
+import { lacksRuntimeAt } from '../../story/poses/runtime-outage.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Command } from '../command/command.ts';
 import { isDown } from '../parts/places.ts';
@@ -109,6 +110,7 @@ const TROUBLES = {
   unready: 'waiting',
   finalizer: 'waiting',
   stranded: 'waiting',
+  runtimeDown: 'waiting',
   unheard: 'waiting',
   schedulerDown: 'waiting',
   controllersDown: 'waiting',
@@ -171,6 +173,7 @@ function isLeftBehind(entry: KeyedObject, result: Result): boolean {
 function deletionTroubleOf(entry: KeyedObject, result: Result): Trouble['name'] | undefined {
   const [{ key, object }, { trace, us }] = [entry, result.cluster];
   if (isStranded(trace, key, us)) return isLeftBehind(entry, result) ? undefined : 'stranded';
+  if (lacksRuntimeAt(trace, us, nodeOf(entry)) && !isPodTerminal(object as Pod)) return 'runtimeDown';
   return object.metadata.finalizers?.length ? 'finalizer' : 'ongoing';
 }
 
@@ -283,7 +286,7 @@ function mismatchOf(service: KeyedObject, { cluster, t }: Result): string {
 function messageOf(trouble: Trouble, result: Result): string {
   const [{ object, name }, { cluster }] = [trouble, result];
   if (
-    /^(?:ongoing|stranded|unheard|schedulerDown|controllersDown|paused|restarted|propagating|unpropagated)$/.test(
+    /^(?:ongoing|stranded|runtimeDown|unheard|schedulerDown|controllersDown|paused|restarted|propagating|unpropagated)$/.test(
       name,
     )
   )

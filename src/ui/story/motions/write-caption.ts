@@ -14,6 +14,7 @@ import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { publishesUnready, usesTerminating } from '../poses/endpoints-reason.ts';
+import { lacksRuntimeAt } from '../poses/runtime-outage.ts';
 import { areMany } from '../poses/records.ts';
 import { isTokenSecret } from '../poses/summaries.ts';
 import type { Writes } from '../writes/causal-groups.ts';
@@ -258,6 +259,9 @@ const nodeOf = ({ object }: Write): string => (object as Pod).spec.nodeName ?? '
 const isOnSilentNode = (write: Write, { trace }: Snapshot): boolean =>
   write.object.kind === 'Pod' && isSilentAt(trace, write.event.atUs, nodeOf(write));
 
+export const lacksRuntime = (write: Write, { trace }: Snapshot): boolean =>
+  write.object.kind === 'Pod' && lacksRuntimeAt(trace, write.event.atUs, nodeOf(write));
+
 const citedNodeOf = (write: Write): Variables => ({ node: fact(nodeOf(write), versionAfter(write)) });
 
 function markWording(writes: Writes, cluster: Snapshot): Wording {
@@ -270,6 +274,8 @@ function markWording(writes: Writes, cluster: Snapshot): Wording {
   if (accountOf(write) === 'node-controller') return ['delete', 'evict', 'evict.taint'];
   const silent = writes.find((one) => graceOf(one) > 0 && isOnSilentNode(one, cluster));
   if (silent) return ['delete', 'mark', 'mark.silent', citedNodeOf(silent)];
+  const stuck = writes.find((one) => graceOf(one) > 0 && lacksRuntime(one, cluster));
+  if (stuck) return ['delete', 'mark', 'mark.runtime', citedNodeOf(stuck)];
   if (kind === 'Pod' && seconds.value > 0) return ['delete', 'mark', graceReason(writes), { seconds }];
   if (kind === 'Namespace') return ['delete', 'mark', 'mark.namespace'];
   return [

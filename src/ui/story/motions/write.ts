@@ -57,6 +57,7 @@ import {
   issuesToken,
   isUninstall,
   keptClaimsOf,
+  lacksRuntime,
   wordingOf,
 } from './write-caption.ts';
 
@@ -256,9 +257,15 @@ function sourcesOf(writes: Writes, cluster: Snapshot): readonly string[] {
     : keptClaimsOf(writes, cluster);
 }
 
-function openPodOf(writes: Writes, trails: readonly Trail[], t: Translate): Shot['openPod'] {
+function openPodOf(
+  writes: Writes,
+  trails: readonly Trail[],
+  cluster: Snapshot,
+  t: Translate,
+): Shot['openPod'] {
   const last = writes.at(-1) as Write;
   if (last.effect === 'ephemeral') return containersInside(last.key, last.object, t);
+  if (lacksRuntime(last, cluster)) return undefined;
   const isStopping =
     last.effect === 'mark' && writes.length === 1 && trails.some(({ place }) => place === 'nodes');
   return isStopping && hasRunningContainer(last.object) ? gracePeriodOf(last, last.event.atUs, t) : undefined;
@@ -331,7 +338,7 @@ function show(writes: Writes, hasSlots: boolean, cluster: Snapshot, t: Translate
     trails,
     aspect: aspectOf(writes),
     changedPods: changedPodsOf(writes),
-    openPod: openPodOf(writes, trails, t),
+    openPod: openPodOf(writes, trails, cluster, t),
     ...opens,
     ...(owner && {
       controllers: { ...opens.controllers, inside: slotsOf(owner, cluster, t, first.request) },

@@ -26,6 +26,7 @@ import { isRemovedAt } from '../../cluster-model/objects/machines.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { hasRunningContainer, isOutdated, statusTextOf } from './fields.ts';
 import { fullNameOf, nameOf, shortLabels } from './names.ts';
+import { lacksRuntimeAt } from './runtime-outage.ts';
 
 export function podStateOf(pod: Pod): PodState {
   if (pod.metadata.deletionTimestamp) return 'terminating';
@@ -95,13 +96,14 @@ function notesOf(node: KubeObject, cluster: Snapshot, t: Translate): readonly No
   ];
 }
 
-/** Nothing counts down on a node whose kubelet has not heard of the deletion. */
+/** Nothing counts down on a node whose kubelet has not heard of the deletion, or cannot act on it. */
 function graceOf(pod: Pod, { trace, us }: Snapshot, t: Translate): string | undefined {
   const { metadata, spec } = pod;
   if (
     !metadata.deletionTimestamp ||
     !hasRunningContainer(pod) ||
-    isKubeletUnreachable(trace, us, `kubelet/${spec.nodeName}`)
+    isKubeletUnreachable(trace, us, `kubelet/${spec.nodeName}`) ||
+    lacksRuntimeAt(trace, us, spec.nodeName ?? '')
   )
     return undefined;
   const seconds = Math.ceil(Date.parse(metadata.deletionTimestamp) / 1000 - EPOCH_SECONDS - us / 1_000_000);
@@ -204,6 +206,8 @@ export function nodeViews(
   const isReport = report !== undefined;
   const goneState = isReport ? 'off' : 'terminating';
   const isActedOn = (key: string, { spec }: Pod) => subjects.has(key) && reached.has(spec.nodeName ?? '');
+  const isAbrupt = (key: string, { spec }: Pod) =>
+    cluster.isGone(key) && !isReport && !lacksRuntimeAt(cluster.trace, cluster.us, spec.nodeName ?? '');
   const roleOf = (key: string, object: Pod): PodView['role'] => {
     if (subjects.has(key)) return 'subject';
     const isOwn = !isNarrowed && apps.has(appOf(object).id);
@@ -221,9 +225,7 @@ export function nodeViews(
     grace: graceOf(object, cluster, t),
     disks: claimKeysOf(object).map((claim) => claim.slice(claim.indexOf('/') + 1)),
     ...(cluster.isGone(key) && { state: goneState }),
-    containers: isActedOn(key, object)
-      ? containersOf(object, cluster.isGone(key) && !isReport, t)
-      : undefined,
+    containers: isActedOn(key, object) ? containersOf(object, isAbrupt(key, object), t) : undefined,
     isOutdated: fadesOldPods && apps.has(appOf(object).id) && isOutdated(object, cluster),
     inside: openPod?.key === key ? openPod.inside : undefined,
   });
@@ -249,6 +251,7 @@ export function nodeViews(
     const pods = (byNode.get(name) ?? []).map(
       (entry): PodView => ({ ...podView(entry), ...(isOff && { state: 'off' }) }),
     );
+    const hasRuntime = !lacksRuntimeAt(cluster.trace, cluster.us, name);
     const isActing = reached.has(name) || pods.some(({ inside }) => inside);
     return {
       name,
@@ -267,7 +270,7 @@ export function nodeViews(
       ...(isActing && {
         agent: rules ? 'kube-proxy' : 'kubelet',
         rules,
-        action: actionOn(pods, report ?? onNodes[0], cluster, t),
+        action: hasRuntime ? actionOn(pods, report ?? onNodes[0], cluster, t) : undefined,
       }),
     };
   });
