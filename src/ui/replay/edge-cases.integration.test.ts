@@ -45,3 +45,14 @@ test('no container is said to stop while its runtime is down', () => {
   expect(words).not.toMatch(/stop signal|SIGKILL|Stopping|\|stops?\|/);
   expect(words).toContain('because its kubelet cannot reach the container runtime');
 });
+
+test('a Deployment without replicas is not described as if it had Pods', () => {
+  const { begin, wordsOf } = openCluster();
+  begin('kubectl create deployment web --image=nginx:1.27 --replicas=2', 6);
+  begin('kubectl scale deployment web --replicas=0', 4);
+  for (const line of ['set image deployment/web nginx=nginx:1.28', 'rollout restart deployment/web'])
+    expect.soft(wordsOf(`kubectl ${line}`)).toContain('With zero replicas, no Pod is replaced.');
+  // kubectl lists the ReplicaSets with a selector that the user has not typed.
+  expect.soft(wordsOf('kubectl rollout undo deployment/web')).not.toContain('matches -l');
+  expect.soft(wordsOf('kubectl expose deployment web --port=80')).toContain('is scaled to zero');
+});

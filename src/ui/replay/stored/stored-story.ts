@@ -262,9 +262,12 @@ export function storedStory(episode: Episode, command: Command, t: Translate): S
       !isUsers && /^(?:HorizontalPodAutoscaler|PersistentVolumeClaim)$/.test(object.kind),
   );
   if (writes.length === 0 || isDecided || !all.every(isOwn)) return undefined;
-  const selectors = command.exchanges.flatMap(({ allCalls }) =>
-    allCalls.map(({ query }) => query.get('labelSelector')),
-  );
+  // A rollback also lists ReplicaSets by their labels, which does not choose the Deployment.
+  const written = new Set(writes.map(({ key }) => key.split(/[./]/)[0]));
+  const selectors = command.exchanges
+    .flatMap(({ allCalls }) => allCalls)
+    .filter(({ attributes }) => written.has(attributes.resource))
+    .map(({ query }) => query.get('labelSelector'));
   const chosen = selectors.flatMap(
     (one) => one?.split(',').map((term) => term.split(/[=! ]/)[0] ?? '') ?? [],
   );

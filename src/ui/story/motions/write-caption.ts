@@ -1,12 +1,14 @@
 /** Chooses the words for a group of writes. Any kind gets a caption, and known relations get a better reason. */
 import { lookupTable } from '../../../base/lookup.ts';
 import { jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
+import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
 import { isPodReady, isPodTerminal, isRejected } from '../../../kube/pods/pod-status.ts';
 import { claimKeysOf, SELECTED_NODE } from '../../../kube/pods/volumes.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import { releaseIdOf } from '../../../kube/relations/helm-releases.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import type { Deployment } from '../../../kube/types/workload.ts';
 import { countOf, fact, factsOf, type Variables } from '../../../protocol/cited-text.ts';
 import { absent } from '../../../protocol/evidence.ts';
 import { hasGivenUp } from './retries.ts';
@@ -49,6 +51,16 @@ export const changesTemplate = ({ before, after }: Write): boolean =>
 export const issuesToken = ({ isOwn, effect, object }: Write): boolean =>
   !isOwn && effect === 'update' && isTokenSecret(object);
 
+/** The selector is right, and only the Pods are missing. */
+const selectsIdleDeployment = (service: KubeObject, { index }: Snapshot): boolean =>
+  index
+    .list<Deployment>('deployments.apps', service.metadata.namespace)
+    .some(
+      ({ object: { spec } }) =>
+        spec.replicas === 0 &&
+        matchesLabelSelector({ matchLabels: specOf(service).selector ?? {} }, spec.template.metadata?.labels),
+    );
+
 function selectorWording({ key, object }: Write, cluster: Snapshot): Wording {
   const pods = relationsFromObject(cluster.index, { key, object }).filter(
     ({ type, to }) => type === 'selects' && to.startsWith('pods/'),
@@ -56,7 +68,13 @@ function selectorWording({ key, object }: Write, cluster: Snapshot): Wording {
   const matches = countOf([...new Set(pods.map(({ to }) => to))].map((pod) => cluster.evidenceOf(pod)));
   const { clusterIP, publishNotReadyAddresses } = specOf(object);
   const why = clusterIP === 'None' && !publishNotReadyAddresses ? 'select.headless' : 'select';
-  return ['store', 'select', matches.value > 0 ? why : 'select.none', { matches }];
+  if (matches.value > 0) return ['store', 'select', why, { matches }];
+  return [
+    'store',
+    'select',
+    selectsIdleDeployment(object, cluster) ? 'select.idle' : 'select.none',
+    { matches },
+  ];
 }
 
 function serviceWording(write: Write, cluster: Snapshot): Wording {
@@ -161,8 +179,13 @@ function taintReason({ value, was }: Field): Why {
   return value.endsWith(':NoExecute') ? 'update.noExecute' : 'update.taint';
 }
 
+const hasNoReplicas = ({ before, after }: Write): boolean =>
+  specOf(before).replicas === 0 && specOf(after).replicas === 0;
+
+const templateReason = (writes: Writes): Why =>
+  writes.filter(changesTemplate).every(hasNoReplicas) ? 'update.template.idle' : 'update.template';
+
 function updateReason(write: Write, { name }: Field): Why {
-  if (changesTemplate(write)) return 'update.template';
   if (name === 'replicas') return write.isOwn ? 'update.replicas' : 'update.set';
   if (!jsonEqual(write.before?.metadata.labels, write.after?.metadata.labels)) return 'update.labels';
   if (!write.isOwn) return 'react';
@@ -213,7 +236,7 @@ function selectedNodeWording(writes: Writes): Wording {
 }
 
 function mixedReason(writes: Writes): Why {
-  if (writes.some(changesTemplate)) return 'update.template';
+  if (writes.some(changesTemplate)) return templateReason(writes);
   return writes[0].isOwn ? 'update' : 'react';
 }
 
@@ -240,7 +263,7 @@ function updateWording(writes: Writes, fields: readonly Field[], cluster: Snapsh
     return [chapter, field.was === undefined ? 'adopt' : 'orphan', 'update.owner'];
   if (field.name === 'selected-node') return selectedNodeWording(writes);
   if (keysOf(writes).length === 1 && field.look === 'label') return selectorWording(write, cluster);
-  const why = updateReason(writes.find(changesTemplate) ?? write, field);
+  const why = writes.some(changesTemplate) ? templateReason(writes) : updateReason(write, field);
   const what = isOneChange(writes, fields) ? changeOf(write) : 'update.many';
   return [chapter, what, why, { field: fact(field.name, versionsAround(write)) }];
 }
