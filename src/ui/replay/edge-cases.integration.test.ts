@@ -56,3 +56,11 @@ test('a Deployment without replicas is not described as if it had Pods', () => {
   expect.soft(wordsOf('kubectl rollout undo deployment/web')).not.toContain('matches -l');
   expect.soft(wordsOf('kubectl expose deployment web --port=80')).toContain('is scaled to zero');
 });
+
+test('a force-deleted Pod is not drawn as stopped while its container runs', () => {
+  const { begin, wordsOf } = openCluster();
+  begin('kubectl run slow --image=busybox:1.36 --command -- sleep 3600', 6);
+  const words = wordsOf('kubectl delete pod slow --force');
+  expect(words).not.toContain('|stopped|');
+  expect(words).toContain('|still running|');
+});

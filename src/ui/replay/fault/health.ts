@@ -5,6 +5,7 @@ import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { type Fault, isOnLink } from '../../../protocol/fault.ts';
 import type { PartId } from '../../../protocol/ids.ts';
+import type { RuntimeDetail } from '../../../protocol/view-state.ts';
 import { machineFaultOn, partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
@@ -133,10 +134,7 @@ export class Health {
 
   /** By the runtime's account. Containers outlive a runtime that is down, and then the record is the last account. */
   runs(key: string, pod: Pod): boolean {
-    const runtime = partsWith(this.#trace, 'runtime').find(
-      (part) => nodeOf(part) === pod.spec.nodeName && this.works(part),
-    );
-    const detail = viewStateDetailOf(this.#trace.viewStateAt(runtime ?? '', this.#us), 'runtime');
+    const detail = this.#runtimeOf(pod);
     const hasContainer = detail
       ? detail.containers.some((one) => `pods/${one.pod}` === key && one.state === 'Running')
       : pod.status?.containerStatuses?.some(({ state }) => state?.running) === true;
@@ -147,6 +145,12 @@ export class Health {
     return hasContainer && !isReplaced && !this.isDead(key, pod);
   }
 
+  /** One of its containers has got its stop signal, and has not exited yet. */
+  isStopping(key: string, pod: Pod): boolean {
+    const containers = this.#runtimeOf(pod)?.containers ?? [];
+    return containers.some((one) => `pods/${one.pod}` === key && one.state === 'Stopping');
+  }
+
   outages(nodes: readonly string[]): readonly Outage[] {
     const ofCluster = CLUSTER_NEEDS.filter((need) => !this.#isMet(need, ''));
     // Without an API, every node waits for the same reason.
@@ -155,6 +159,13 @@ export class Health {
       nodes.filter((node) => !this.#isMet(need, node)).map((node) => ({ need, node })),
     );
     return [...ofCluster.map((need) => ({ need, node: '' })), ...ofNodes];
+  }
+
+  #runtimeOf(pod: Pod): RuntimeDetail | undefined {
+    const runtime = partsWith(this.#trace, 'runtime').find(
+      (part) => nodeOf(part) === pod.spec.nodeName && this.works(part),
+    );
+    return viewStateDetailOf(this.#trace.viewStateAt(runtime ?? '', this.#us), 'runtime');
   }
 
   #isMet(need: Need, node: string): boolean {

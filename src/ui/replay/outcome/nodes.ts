@@ -185,7 +185,8 @@ function podsBox(named: readonly NodePod[], room: Size, size: number, finding?: 
 /** Beside the Pods that have started, the stopped ones are only counted. */
 function stoppedBox(pods: readonly NodePod[], { t }: Outcome): Child {
   const [first, second] = pods;
-  if (!first || !second || pods.some(({ isGone }) => !isGone)) return false;
+  if (!first || !second || pods.some(({ isGone, status }) => !isGone || status !== first.status))
+    return false;
   const count = t('replay.outcome.counted', { n: pods.length, kind: 'Pod', kinds: pluralOf('Pod', t) });
   const lines = [count, first.status].map((line) => bold(line, 14, podInk(first)));
   return closedPod(first.key, first, { ...podOptions(first), ...BLOCK, evidence: counted(pods) }, ...lines);

@@ -38,6 +38,7 @@ import { blockLook, podId, type PodLook, podTarget } from '../../shapes/things/p
 import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel, verbLabel } from '../../shapes/trail-label.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
+import { Health } from '../fault/health.ts';
 import { linesBox } from '../parts/lines-box.ts';
 import { evidenceOfMessages, nodeOfMessage } from './messages.ts';
 import type { Hop, Path, Stage } from './path.ts';
@@ -186,9 +187,18 @@ export function stagePaint(stage: Stage, outcome: Outcome): Surface {
   };
 }
 
+/** What is left on its node of a Pod whose record has gone. A forced deletion does not wait for its containers. */
+function remainsOf(pod: KeyedObject, { cluster, writes, t }: Outcome): Pick<NodePod, 'state' | 'status'> {
+  const versions = [pod, ...writes.filter((write) => isSame(write, pod))].map(({ object }) => object as Pod);
+  const [health, last] = [new Health(cluster.trace, cluster.us), versions.at(-1) as Pod];
+  if (health.runs(pod.key, last) || health.isStopping(pod.key, last))
+    return { state: 'terminating', status: t('replay.outcome.stillRunning') };
+  return { state: 'off', status: t('replay.outcome.stopped') };
+}
+
 /** The Pods that a kubelet's turn is about and those that were left alone, as they end up. The troubled one is first. */
 export function podsOf(stage: Stage | undefined, outcome: Outcome): readonly NodePod[] {
-  const { cluster, t } = outcome;
+  const { cluster } = outcome;
   const rankOf = (pod: NodePod) =>
     Number(pod.isGone === true) -
     Number(pod.state === 'failing') -
@@ -201,9 +211,8 @@ export function podsOf(stage: Stage | undefined, outcome: Outcome): readonly Nod
       const [pod, colour] = [latestOf({ key, object }, cluster) as Pod | undefined, cluster.colourOf(object)];
       const evidence = finalEvidenceOf({ key, object }, outcome);
       const id = idOf({ key, object });
-      const stopped = t('replay.outcome.stopped');
       if (pod === undefined)
-        return { id, key, object, evidence, colour, state: 'off', status: stopped, isGone: true };
+        return { id, key, object, evidence, colour, ...remainsOf({ key, object }, outcome), isGone: true };
       const { value, tone } = podStatusOf(key, pod, outcome);
       const added = ephemeralOf(pod);
       const isDebugged = added && outcome.writes.some(addsEphemeral);
