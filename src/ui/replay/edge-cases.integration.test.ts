@@ -64,3 +64,9 @@ test('a force-deleted Pod is not drawn as stopped while its container runs', () 
   expect(words).not.toContain('|stopped|');
   expect(words).toContain('|still running|');
 });
+
+test('a Pod that never started is not drawn as stopped', () => {
+  const { begin, wordsOf } = openCluster();
+  begin('kubectl run typo --image=nginx:nope', 5);
+  expect(wordsOf('kubectl delete pod typo')).not.toContain('|stopped|');
+});

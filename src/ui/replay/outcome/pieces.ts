@@ -37,6 +37,7 @@ import { panelPaint } from '../../shapes/things/panel.ts';
 import { blockLook, podId, type PodLook, podTarget } from '../../shapes/things/pod.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel, verbLabel } from '../../shapes/trail-label.ts';
+import { hasEverStarted } from '../../story/poses/fields.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
 import { Health } from '../fault/health.ts';
 import { linesBox } from '../parts/lines-box.ts';
@@ -193,7 +194,8 @@ function remainsOf(pod: KeyedObject, { cluster, writes, t }: Outcome): Pick<Node
   const [health, last] = [new Health(cluster.trace, cluster.us), versions.at(-1) as Pod];
   if (health.runs(pod.key, last) || health.isStopping(pod.key, last))
     return { state: 'terminating', status: t('replay.outcome.stillRunning') };
-  return { state: 'off', status: t('replay.outcome.stopped') };
+  const status = t(versions.some(hasEverStarted) ? 'replay.outcome.stopped' : 'replay.outcome.neverStarted');
+  return { state: 'off', status };
 }
 
 /** The Pods that a kubelet's turn is about and those that were left alone, as they end up. The troubled one is first. */
