@@ -70,3 +70,11 @@ test('a Pod that never started is not drawn as stopped', () => {
   begin('kubectl run typo --image=nginx:nope', 5);
   expect(wordsOf('kubectl delete pod typo')).not.toContain('|stopped|');
 });
+
+test('a taint that evicts an app says that it also evicts CoreDNS', () => {
+  const { begin, wordsOf } = openCluster('standard+dns');
+  begin('kubectl create deployment web --image=nginx:1.27 --replicas=2', 8);
+  expect(wordsOf('kubectl taint nodes --all a=b:NoExecute').replaceAll('|', ' ')).toContain(
+    'Also evicted: coredns.',
+  );
+});

@@ -36,6 +36,7 @@ import { type Conclusion, type Outcome, overflow, verdictBox } from './pieces.ts
 import { distinct, finalEvidenceOf, isDeletion, isPod, isSlice } from './result.ts';
 import { isStepwise } from './revisions.ts';
 import { slotsOf } from './slots.ts';
+import { withSystemEvictions } from './system-evictions.ts';
 import { sentences, type Verdict, verdictOf } from './verdict.ts';
 
 const MOTION_MAX_IN_SECONDS = 3;
@@ -212,7 +213,7 @@ export function outcomeStep(
   const cluster = clusterAt(episode.trace, endUs);
   const writes = withoutReleases(withCreations(episode, withoutTransients(episode.writes)));
   const result = { cluster, writes, command, t };
-  const verdict = withHooks(verdictOf(result), episode, t);
+  const verdict = withSystemEvictions(withHooks(verdictOf(result), episode, t), episode, result);
   const outcome = { ...result, verdict, path: pathOf(result, verdict) };
   const run = command && newPodRunOf(command, writes, endUs, t);
   const standUs = Math.max(endUs, previous.standUs + MOTION_IN_US + 2);
