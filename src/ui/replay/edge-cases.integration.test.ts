@@ -78,3 +78,11 @@ test('a taint that evicts an app says that it also evicts CoreDNS', () => {
     'Also evicted: coredns.',
   );
 });
+
+test('a taint is not shown as the value of the tolerations that miss it', () => {
+  const { begin, wordsOf } = openCluster();
+  begin('kubectl taint nodes --all a=b:NoSchedule');
+  const words = wordsOf('kubectl run web --image=nginx:1.27');
+  expect(words).not.toContain('|tolerations|a=b:NoSchedule|');
+  expect(words).toContain('|tolerations|no match|');
+});

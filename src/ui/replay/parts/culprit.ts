@@ -13,6 +13,8 @@ export interface Culprit extends KeyedObject {
 const VALUE_LETTERS_MAX = 40;
 /** These say nothing without their parent's name. */
 const GENERIC = /^(?:cpu|memory|name|key|path|port|value)$/;
+/** The diagnosis quotes what these lists lack, such as a variable's name, and not what they hold. */
+const INCOMPLETE_LISTS: ReadonlySet<string> = new Set(['env', 'envFrom', 'volumeMounts']);
 
 const innerOf = (value: unknown, key: string): unknown =>
   (isObject(value) || Array.isArray(value)) && Object.hasOwn(value, key)
@@ -29,9 +31,15 @@ export function culpritOf(
   const keys = path.match(/\w+/g) ?? [];
   const names = keys.filter((one) => /\D/.test(one));
   const name = names.slice(GENERIC.test(names.at(-1) ?? '') ? -2 : -1).join('.');
-  if (keys.reduce<unknown>(innerOf, object) === undefined)
-    return { key, object, field: { name, value: t('replay.watch.unset'), look: 'stamp', tone: 'warning' } };
-  return value && value.length <= VALUE_LETTERS_MAX
-    ? { key, object, field: { name, value, look: 'stamp', tone: 'warning' } }
+  const showing = (shown: string): Culprit => ({
+    key,
+    object,
+    field: { name, value: shown, look: 'stamp', tone: 'warning' },
+  });
+  if (keys.reduce<unknown>(innerOf, object) === undefined) return showing(t('replay.watch.unset'));
+  // The diagnosis quotes the taint.
+  if (name === 'tolerations') return showing(t('replay.noMatch'));
+  return value && value.length <= VALUE_LETTERS_MAX && !INCOMPLETE_LISTS.has(name)
+    ? showing(value)
     : undefined;
 }
