@@ -46,7 +46,7 @@ test('a drain waits for a budget', () => {
   prepare('kubectl create pdb web --selector=app=web --min-available=3');
   expect
     .soft(endOf('kubectl drain node-1 --pod-selector=app=web'))
-    .toMatch(/^The drain waits: a PodDisruptionBudget blocks 1 eviction.*Not finished: 1 Pod/);
+    .toMatch(/^The drain waits: a PodDisruptionBudget blocks 1 eviction.*Not finished: 1 Pod.*\[waits\]$/);
   harness.act({ kind: 'interrupt', session: 't1' });
   prepare('kubectl delete pdb web; kubectl uncordon node-1');
 });

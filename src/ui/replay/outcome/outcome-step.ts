@@ -239,7 +239,7 @@ export function outcomeStep(
     title: { code: 'replay.outcome.chapter' },
     root: episode.action.id,
     motionInSeconds: Math.min(MOTION_MAX_IN_SECONDS, 2 + outcome.path.count * 0.3),
-    ending: verdict.refusal ? 'refused' : isDone ? 'done' : 'waits',
+    ending: verdict.refusal && verdict.kind === 'failed' ? 'refused' : isDone ? 'done' : 'waits',
     concerns: [...new Set([...verdict.concerns, ...(previous.concerns ?? [])])],
     verdict: () => summaryOf(shown()),
     path: outcome.path,
