@@ -125,6 +125,15 @@ const TROUBLES = {
   unserved: 'waiting',
 } as const satisfies Record<string, VerdictKind>;
 
+/** A Pod with one of these does not count towards its disruption budget. */
+const UNAVAILABLE: ReadonlySet<Trouble['name']> = new Set([
+  'failing',
+  'unbound',
+  'unschedulable',
+  'unready',
+  'schedulerDown',
+]);
+
 const EPHEMERAL_VERDICTS = {
   starting: 'ongoing',
   running: 'succeeded',
@@ -511,9 +520,7 @@ function refused(refusal: Refusal, command: Command, result: Result): Judgement 
 /** A replacement that does not become ready may be what keeps the budget used up. */
 function blocked(refusal: Refusal, troubles: readonly Trouble[], command: Command, { t }: Result): Judgement {
   const n = countOf(refusal.rejections.map(({ evidence }) => evidence));
-  const pods = troubles.filter(({ name }) =>
-    /^(?:failing|unbound|unschedulable|unready|schedulerDown)$/.test(name),
-  );
+  const pods = troubles.filter(({ name }) => UNAVAILABLE.has(name));
   const reasons = pods
     .slice(0, 1)
     .map(({ name, object, reason }) => t(`replay.outcome.is.${name}`, { name: titleOf(object), reason }));
