@@ -330,7 +330,14 @@ const CASES: readonly Case[] = [
     /solo$/,
     /^gone$/,
   ],
-  ['kubectl delete pod app --force', 'ok', /^(?!.*Warning).*kubelet app stopped.*2 stop/, /app$/, /^gone$/],
+  // The sleep of its debug container ignores the stop signal.
+  [
+    'kubectl delete pod app --force',
+    'ok',
+    /^(?!.*Warning).*kubelet app still running.*2 stop/,
+    /app$/,
+    /^gone$/,
+  ],
   ['kubectl create deployment kept --image=nginx:1.27', 'ok', /1 of 1/, /kept$/, /^Ready/],
   [
     'kubectl delete deployment kept --cascade=orphan',
