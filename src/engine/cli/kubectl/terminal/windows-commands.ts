@@ -41,7 +41,8 @@ function adviceFor(name: string): string | undefined {
   const equivalent = EQUIVALENTS[name.toLowerCase()];
   if (equivalent !== undefined) return `Try: ${equivalent}`;
   if (name === 'wsl') return 'It is already Linux, so skip this step.';
-  const variable = /^:(\w+)(?:=|$)/.exec(name)?.[1];
+  // Without `=`, only a name such as `:TAG` counts: `:wq` and `:41` are meant for vi.
+  const variable = /^:(\w+(?==)|[A-Z]\w{2,}$)/.exec(name)?.[1];
   if (variable !== undefined) return `Try: export ${variable}=VALUE`;
   if (/\.(?:ps1|bat|cmd)$|^(?:powershell|pwsh)(?:\.exe)?$/i.test(name))
     return 'Open the script in the Editor, and type its commands one by one.';
