@@ -98,7 +98,7 @@ export function Timeline({ facts, verdict }: { readonly facts: DebriefFacts; rea
             ))}
         </svg>
       </div>
-      <h3>{lab.kind === 'build' ? t('debrief.goal') : t('debrief.causes', { n: problems.length })}</h3>
+      <h3>{lab.kind === 'build' ? t('debrief.task') : t('debrief.causes', { n: problems.length })}</h3>
       <div className={css.causes}>
         {problems.map((history) => (
           <Cause
