@@ -69,6 +69,36 @@ test('the fix gets the credit, although its rollout ends after later changes', a
   ]);
 });
 
+test('a command is named after what ran: behind an alias, with --help, or where the line failed', async () => {
+  const { lab, ns } = variantWith('probe');
+  const { lines } = await debrief(lab, [
+    `alias kn='kubectl -n ${ns}' kgp='kubectl get pods'`,
+    'kn label pod client a=b',
+    'kn get pods | grep client',
+    'kgp > pods.txt',
+    'kubectl create ingress -h | head',
+    'kn create role --help',
+    `kubectl -n ${ns} set env pod/client --list`,
+    'kubectl describe nodes | grep cpu; kubectl logs missing; kubectl get nodes',
+    'kubectl get nodes; cat missing',
+    "echo 'kubectl get nodes' > check.sh; chmod +x check.sh",
+    './check.sh',
+  ]);
+  expect(lines).toEqual([
+    'alias: read',
+    'label: changed pods/client',
+    'get: read',
+    'get: ran',
+    'create ingress -h: read',
+    'create role -h: read',
+    'set env --list: read',
+    'logs: failed',
+    'cat: failed',
+    'echo, chmod: ran',
+    './check.sh: ran',
+  ]);
+});
+
 test('a workaround that the grader would reject does not get the credit', async () => {
   const { lab, ns, app, solution } = variantWith('probe');
   const patch = `kubectl -n ${ns} patch deployment ${app} --type=json -p`;

@@ -3,9 +3,10 @@ import type { JournalEntry } from '../../../protocol/action.ts';
 import type { LogEvent } from '../../../protocol/trace.ts';
 import { commandsIn } from '../../trace/terminal-commands.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { type CommandLabel, commandLabelOf } from '../state/command-label.ts';
+import type { CommandLabel } from '../state/command-label.ts';
 import { CHANGE_VERBS, type Change, changesOf, rootOf, type WritesByRoot } from './changes.ts';
 import { hasFailed } from './failure.ts';
+import { labelOfRun } from './run-label.ts';
 
 export interface RunCommand {
   /** What `replayCommand` takes. Its text is the whole line. */
@@ -58,7 +59,7 @@ export function terminalCommands(
   return typed.map((command) => {
     const { prompt } = command;
     const isDuring = ({ atUs }: { readonly atUs: number }) => ownerOf.get(atUs) === command;
-    const label = commandLabelOf(prompt.text);
+    const label = labelOfRun(command);
     const output = command.output.map(({ text }) => text).join('\n');
     const save = saves.find(isDuring);
     const roots = [rootOf(trace, prompt.id), ...editorNotes.filter(isDuring).map(({ id }) => id)];

@@ -72,6 +72,13 @@ function callOf([program = '', ...rest]: readonly string[]): Call {
   return { text: `${program} ${editsInPlace ? '-i' : (operand ?? '')}`.trim(), verb: '', resource: '' };
 }
 
+/** The flag with which a kubectl command only prints something, if it has one. */
+function listingFlagOf({ verb }: Call, words: readonly string[]): string {
+  if (verb === '') return '';
+  if (words.includes('-h') || words.includes('--help')) return '-h';
+  return verb === 'set env' && words.includes('--list') ? '--list' : '';
+}
+
 /** The labels of one simple command. `ssh HOST COMMAND` has those of its command. */
 function labelsOfCommand(all: readonly string[]): readonly CommandLabel[] {
   const start = all.findIndex((word) => !PREFIX.test(word));
@@ -87,10 +94,11 @@ function labelsOfCommand(all: readonly string[]): readonly CommandLabel[] {
         .join(' '),
     );
   const call = callOf(own);
+  const listing = listingFlagOf(call, own);
   const writesFile = words.some((word, i) => /^>>?$/.test(word) && words[i + 1] !== '/dev/null');
   const inContainer = call.verb === 'exec' && words[end] === '--' ? callOf(words.slice(end + 1)) : call;
-  const reads = isReadOnlyVerb(call.verb) || PROGRAM_READ.test(inContainer.text);
-  return [{ ...call, isReadOnly: reads && !writesFile }];
+  const reads = listing !== '' || isReadOnlyVerb(call.verb) || PROGRAM_READ.test(inContainer.text);
+  return [{ ...call, text: `${call.text} ${listing}`.trim(), isReadOnly: reads && !writesFile }];
 }
 
 function labelsOfScript(script: string): readonly CommandLabel[] {
