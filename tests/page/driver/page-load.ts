@@ -107,6 +107,8 @@ export class PageLoad {
       globalThis: window,
       sessionStorage,
       structuredClone,
+      // As with a pop-up blocker. A test that needs the other window replaces it.
+      open: () => null,
       reportError: (error: unknown) => this.#report(error),
       queueMicrotask: this.#deferringMicrotasks(window.queueMicrotask.bind(window)),
       TextEncoder,
