@@ -161,3 +161,25 @@ test('a teacher makes a lab, assigns a mock exam and grades it, on accessible pa
     await expect(page.getByText('Also add your assignment')).toBeHidden();
   });
 });
+
+test.describe('on a tablet', () => {
+  test.use({ viewport: { width: 768, height: 1024 }, hasTouch: true, isMobile: true });
+
+  test('the Evidence panel opens in view, and the branch menu leaves Back uncovered', async ({ page }) => {
+    await page.goto('/?lab=service-unreachable&seed=1');
+    await waitForLab(page);
+    await button(page, 'kube-scheduler').tap();
+    const close = page.locator('[data-evidence-panel]').getByRole('button', { name: 'Close' });
+    await expect(close).toBeInViewport({ ratio: 1 });
+    await close.tap();
+
+    await page.setViewportSize({ width: 1024, height: 768 });
+    await typeLine(page, 'kubectl get pods');
+    await expect(button(page, 'Replay: kubectl get pods')).toBeVisible();
+    await page.evaluate(() => window.__orreryLabs?.getState().session?.playhead.home());
+    await typeLine(page, 'kubectl get nodes');
+    await expect(button(page, /^Branch: /)).toBeVisible();
+    const speed = await button(page, /^Speed: /).evaluate((element) => element.getBoundingClientRect().right);
+    expect((await button(page, 'Back').boundingBox())?.x).toBeGreaterThanOrEqual(speed);
+  });
+});

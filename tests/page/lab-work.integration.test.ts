@@ -238,3 +238,34 @@ test('commands that were rewound and typed over stay in the branch menu after a 
   await button(page, 'Submit task').click();
   await expect(page.locator('[data-verdict]')).toContainText('Passed');
 });
+
+test('after a reload, a branch resumes at the time that it had reached', async () => {
+  const page = await openRun(new TestBrowser(), { ...EXAM, mode: 'practice', limitInSeconds: null });
+  const playedToUs = () => Math.floor(labsOf(page).session?.playhead.playedToUs ?? 0);
+  await page.wait(2_000);
+  await runInLab(page, 'echo from-the-editor > answer');
+  await page.input(() => labsOf(page).session?.playhead.pause());
+  const reachedUs = playedToUs();
+  await page.input(() => rewindLab(page));
+  await typeLine(page, 'echo look');
+  await page.eventually(() => commandsOf(page)).toEqual(['echo look']);
+  await page.reload();
+  await waitForLab(page);
+  await button(page, /^Branch: /).click();
+  await expect(page.getByRole('menu').getByRole('separator')).toHaveCount(1);
+  await page.getByRole('menu').getByText('main').click();
+  await page.eventually(() => commandsOf(page)).toEqual(['echo from-the-editor > answer']);
+  expect(playedToUs()).toBeGreaterThanOrEqual(reachedUs);
+});
+
+test('the debrief closes the Evidence panel, and does not list a save in the Editor as a command', async () => {
+  const page = await openRun(new TestBrowser(), { ...EXAM, mode: 'practice', limitInSeconds: null });
+  await typeInEditor(page);
+  await page.input(() => labsOf(page).session?.select({ kind: 'part', id: 'etcd-1' }));
+  await expect(page.locator('[data-evidence-panel]')).toHaveCount(1);
+  await button(page, 'Submit task').click();
+  const debrief = page.getByRole('region', { name: 'Debrief' });
+  await expect(debrief).toContainText('Save files');
+  await expect(debrief).not.toContainText('upload');
+  await expect(page.locator('[data-evidence-panel]')).toHaveCount(0);
+});

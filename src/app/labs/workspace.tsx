@@ -76,6 +76,10 @@ export function Workspace() {
     // A lab with starter code opens on the Code tab.
     if (!permits(session.state, 'debrief') && session.state.bottomTab !== 'code') openTerminal(session);
   }, [session]);
+  // An open Evidence panel would keep the map, which leaves the terminal no room above the debrief.
+  useEffect(() => {
+    if (hasEnded) session.select(null);
+  }, [session, hasEnded]);
   return (
     // A role, because another tag would remount the terminal and the debrief whenever the map opens.
     <div

@@ -67,6 +67,7 @@ export class Session {
   readonly beside = new TraceWindow();
   readonly clusters = new Clusters();
   readonly playhead: Playhead;
+  readonly positions: BranchPositions;
   readonly player: Player;
   readonly draftScope: string | undefined;
   readonly connectAnother: SessionOptions['port']['connectAnother'];
@@ -103,10 +104,10 @@ export class Session {
     this.trace = options.trace ?? new TraceWindow();
     this.playhead = options.playhead ?? this.#createPlayhead(options);
     this.player = new Player(this);
-    const { store, trace, beside, clusters, playhead, player } = this;
+    this.positions = new BranchPositions(this.playhead);
+    const { store, trace, beside, clusters, playhead, positions, player } = this;
     const engine = new EngineConnection(options.port, trace);
     const story = new CurrentStory(trace);
-    const positions = new BranchPositions(playhead);
     const detailLoader = options.playhead === undefined ? this.#createDetailLoader() : null;
     const saver: SessionSaver = new SessionSaver({
       journal: options.journal,

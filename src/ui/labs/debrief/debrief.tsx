@@ -14,7 +14,7 @@ import { LabLine, LabText } from '../state/lab-text.tsx';
 import { type LabTask, useTask } from '../state/store.ts';
 import { analyzeAttempt } from './analyze.ts';
 import css from './debrief.module.css';
-import { outcomeText, type Verdict } from './outcome-text.ts';
+import { commandText, outcomeText, type Verdict } from './outcome-text.ts';
 import { type DebriefFacts, isEmphasized, type ProblemHistory } from './outcomes.ts';
 import { replayAttempt } from './replay.ts';
 import { Timeline } from './timeline.tsx';
@@ -139,7 +139,7 @@ function Findings({ facts, verdict }: { readonly facts: DebriefFacts; readonly v
                     <span className="numbers">
                       {formatTime((command.actsAtUs - verdict.lab.startUs) / 1_000_000)}
                     </span>
-                    <code>{command.prompt.text}</code>
+                    <code>{commandText(t, command, 'whole')}</code>
                     <span>{outcomeText(t, command, verdict)}</span>
                   </li>
                 ))}

@@ -1,4 +1,5 @@
 import type { Lab } from '../../../labs/format/lab.ts';
+import { UPLOAD } from '../../../protocol/terminal.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { CHANGE_VERBS, type Change } from './changes.ts';
 import type { JudgedCommand } from './outcomes.ts';
@@ -19,6 +20,16 @@ function changesText(t: Translate, changes: readonly Change[]): string {
     return names.length === 0 ? [] : t(`debrief.${verb}`, { n: names.length, names: shown.join(', ') });
   });
   return parts.join(' · ');
+}
+
+/** The Editor saves with a command that the student never typed. */
+export function commandText(
+  t: Translate,
+  { prompt, label }: JudgedCommand,
+  length: 'short' | 'whole',
+): string {
+  if (prompt.source === UPLOAD && prompt.text === UPLOAD) return t('shell.savedFiles');
+  return length === 'short' ? label.text : prompt.text;
 }
 
 export function outcomeText(

@@ -10,7 +10,7 @@ import { LabLine } from '../state/lab-text.tsx';
 import { useTask } from '../state/store.ts';
 import { layOutCards } from './card-layout.ts';
 import css from './debrief.module.css';
-import { outcomeText, type Verdict } from './outcome-text.ts';
+import { commandText, outcomeText, type Verdict } from './outcome-text.ts';
 import { type DebriefFacts, isEmphasized, type Outcome, type ProblemHistory } from './outcomes.ts';
 
 const RANKS: Readonly<Record<Outcome, number>> = {
@@ -42,7 +42,7 @@ export function Timeline({ facts, verdict }: { readonly facts: DebriefFacts; rea
     const sinceStartInUs = command.actsAtUs - lab.startUs;
     const note = outcomeText(t, command, verdict);
     const content = Math.max(
-      measureText(command.label.text, { size: 12, isMono: true }),
+      measureText(commandText(t, command, 'short'), { size: 12, isMono: true }),
       measureText(note, { size: 12 }),
     );
     return {
@@ -75,9 +75,9 @@ export function Timeline({ facts, verdict }: { readonly facts: DebriefFacts; rea
               key={command.prompt.id}
               data-key={isKey}
               style={{ left, width: cardWidth }}
-              title={`${command.prompt.text}\n${note}`}
+              title={`${commandText(t, command, 'whole')}\n${note}`}
             >
-              <code>{command.label.text}</code> <span>{note}</span>
+              <code>{commandText(t, command, 'short')}</code> <span>{note}</span>
             </li>
           ))}
         </ol>
@@ -93,7 +93,7 @@ export function Timeline({ facts, verdict }: { readonly facts: DebriefFacts; rea
             .toSorted((a, b) => b.rank - a.rank)
             .map(({ command, note, x, time, isKey }) => (
               <circle key={command.prompt.id} cx={x} cy={AXIS_Y} r={isKey ? 5 : 3.5} data-key={isKey}>
-                <title>{`${time} ${command.prompt.text}\n${note}`}</title>
+                <title>{`${time} ${commandText(t, command, 'whole')}\n${note}`}</title>
               </circle>
             ))}
         </svg>

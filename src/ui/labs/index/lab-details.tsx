@@ -50,7 +50,8 @@ export function LabDetails({ card, progress, runs }: Props) {
         {t('labs.examMode')}
       </Button>
       <p className={css.note}>
-        {t('labs.examMode.note', { minutes })}{' '}
+        {t('labs.examMode.note', { minutes })}
+        {t.locale === 'en' && ' '}
         {t(id === RANDOM_INCIDENT ? 'labs.incident.variants' : 'labs.variants')}
       </p>
       <UnfinishedAttempts card={card} runs={runs} />

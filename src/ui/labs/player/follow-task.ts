@@ -36,10 +36,12 @@ function actionsOf(journal: readonly JournalEntry[]): readonly JournalEntry[] {
   return actions;
 }
 
-function branchesOf({ state }: Session): LabTask['branches'] {
+function branchesOf({ state, positions }: Session): LabTask['branches'] {
   if (state.branches.length < 2) return undefined;
   return state.branches.map(({ id, name, journal }) =>
-    id === state.branch ? { name } : { name, actions: actionsOf(journal) },
+    id === state.branch
+      ? { name }
+      : { name, actions: actionsOf(journal), endUs: Math.floor(positions.playedToUs(id)) },
   );
 }
 

@@ -19,7 +19,7 @@ export function branchStepsOf({ lab, attempt, branches = [] }: LabTask, playhead
   const steps: SessionStep[] = [];
   let before: readonly JournalEntry[] | undefined;
   let current = '';
-  for (const { name, actions } of branches) {
+  for (const { name, actions, endUs = 0 } of branches) {
     const acts = stepsOf(recordOf(lab, actions ?? attempt.actions)).filter((step) => step.kind === 'act');
     const journal = acts.map(({ atUs, action }) => ({ atUs, action }));
     const forkUs = before === undefined ? -1 : forkUsOf(before, journal);
@@ -27,7 +27,7 @@ export function branchStepsOf({ lab, attempt, branches = [] }: LabTask, playhead
     const branch = branchRegistryOf(steps).current;
     steps.push({ kind: 'rename-branch', branch, name }, ...acts.filter(({ atUs }) => atUs > forkUs));
     if (actions === undefined) current = branch;
-    else endsUs[branch] = Math.max(lab.startUs, (actions.at(-1)?.atUs ?? 0) + 1);
+    else endsUs[branch] = Math.max(lab.startUs, endUs, (actions.at(-1)?.atUs ?? 0) + 1);
     before = journal;
   }
   steps.push({ kind: 'switch-branch', branch: current, untilUs: playheadUs });

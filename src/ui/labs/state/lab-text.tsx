@@ -3,8 +3,8 @@ import type { LabText as Blocks, TextBlock } from '../../../labs/format/lab.ts';
 import { useText } from '../../kit/i18n.ts';
 import css from './lab-text.module.css';
 
-/** It fits on any line, and must not break at a hyphen, as `cp-1` would. */
-const SHORT_NAME = /^\S{1,20}$/;
+/** It fits on any line, and must not break at a hyphen, as `cp-1` or `-n shop` would. */
+const SHORT_NAME = /^.{1,20}$/;
 
 /** One line in which backticks mark code. */
 export function LabLine({ text }: { readonly text: string }) {

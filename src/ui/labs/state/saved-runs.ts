@@ -33,8 +33,8 @@ export const actionCountOf = ({ tasks }: Pick<SavedWork, 'tasks'>): number =>
 /** Runs were stored without their release up to 0.4.0. */
 export function savedWorkFrom<T extends SavedWork>(release: string | undefined, work: T): T {
   const from = release ?? '0.4.0';
-  const branchFrom = ({ name, actions }: TaskBranch) =>
-    actions ? attemptFrom(from, { name, actions }) : { name };
+  const branchFrom = ({ actions, ...branch }: TaskBranch) =>
+    actions ? attemptFrom(from, { ...branch, actions }) : branch;
   const tasks = work.tasks.map((task) => ({
     ...task,
     attempt: attemptFrom(from, task.attempt),

@@ -21,6 +21,8 @@ export interface TaskBranch {
   readonly name: string;
   /** Absent for the current branch, whose actions are the attempt's. */
   readonly actions?: Attempt['actions'];
+  /** How far it has run. Absent for the current branch, and in older saved runs. */
+  readonly endUs?: number;
 }
 
 export interface LabTask {

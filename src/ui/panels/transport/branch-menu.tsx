@@ -83,6 +83,7 @@ function useLines(onRename: () => void, onDelete: () => void): readonly MenuEntr
   const branches = useListedBranches();
   const current = useSessionState((state) => state.branch);
   const originOf = useBranchOrigin();
+  const comparable = branches.filter(({ id }) => id !== current && permits(session.state, 'compare'));
   return [
     { kind: 'label', id: 'switch', label: t('transport.branch.switch') },
     ...branches.map(
@@ -95,18 +96,16 @@ function useLines(onRename: () => void, onDelete: () => void): readonly MenuEntr
         onSelect: () => session.switchBranch(branch.id),
       }),
     ),
-    { kind: 'rule', id: 'rule-compare' },
-    ...branches
-      .filter((branch) => branch.id !== current && permits(session.state, 'compare'))
-      .map(
-        (branch): MenuEntry => ({
-          kind: 'item',
-          id: `compare-${branch.id}`,
-          label: t('transport.branch.compare', { name: branch.name }),
-          icon: Columns2,
-          onSelect: () => session.compare(branch.id),
-        }),
-      ),
+    ...(comparable.length > 0 ? [{ kind: 'rule', id: 'rule-compare' } as const] : []),
+    ...comparable.map(
+      (branch): MenuEntry => ({
+        kind: 'item',
+        id: `compare-${branch.id}`,
+        label: t('transport.branch.compare', { name: branch.name }),
+        icon: Columns2,
+        onSelect: () => session.compare(branch.id),
+      }),
+    ),
     { kind: 'rule', id: 'rule' },
     {
       kind: 'item',
