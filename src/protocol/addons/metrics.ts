@@ -84,6 +84,7 @@ export interface MetricsNotice {
 }
 
 export interface MetricsRule {
+  readonly kind: 'alerting' | 'recording';
   readonly name: string;
   readonly group: string;
   readonly expression: string;

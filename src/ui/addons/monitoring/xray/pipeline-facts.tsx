@@ -45,7 +45,7 @@ export function PipelineFacts({ pipeline, us }: { readonly pipeline: AlertPipeli
     [t('metrics.view.targets'), ...jobs.map((job) => `${job.name}: ${health(job)}`)],
     [t('prometheus.scrape'), ...(target ? scrapeFacts(t, target, us) : [])],
     [t('prometheus.samples'), target ? upQueryOf(target) : t('prometheus.samples.absent'), every],
-    [t('prometheus.rule'), ...(rule ? ruleFacts(t, rule, us) : [t('metrics.noRules')])],
+    [t('prometheus.rule'), ...(rule ? ruleFacts(t, rule, us) : [t('prometheus.rule.none')])],
     [t('prometheus.alert'), state, firing, reason && t(`prometheus.alert.${reason}`)],
     ['Alertmanager', ...(notice ? noticeFacts(t, notice, us) : [waiting])],
   ];

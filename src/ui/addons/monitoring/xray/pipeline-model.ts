@@ -88,15 +88,16 @@ function firingTimeOf(rule: MetricsRule | undefined, alert: MetricsAlert | undef
 /** `about` has space-separated words that name a rule or a target. Without any, the worst target is followed. */
 export function alertPipelineOf(answer: MetricsAnswer, about: string): AlertPipeline {
   const words = about.split(' ').filter(Boolean);
-  const named = answer.rules.find(({ name }) => words.includes(name));
+  const rules = answer.rules.filter(({ kind }) => kind === 'alerting');
+  const named = rules.find(({ name }) => words.includes(name));
   const targetWords = words.filter((word) => word !== named?.name);
   const target = pickTarget(answer.targets, targetWords);
   const isOwn = ({ labels }: MetricsAlert) => target !== undefined && hasLabels(labels, identityOf(target));
   const isFree = targetWords.length === 0;
   const rule =
     named ??
-    answer.rules.find(({ alerts }) => alerts.some(isOwn)) ??
-    (isFree ? answer.rules.toSorted((a, b) => STATE_RANK[a.state] - STATE_RANK[b.state]) : answer.rules)[0];
+    rules.find(({ alerts }) => alerts.some(isOwn)) ??
+    (isFree ? rules.toSorted((a, b) => STATE_RANK[a.state] - STATE_RANK[b.state]) : rules)[0];
   const alert = rule?.alerts.find(isOwn) ?? (isFree ? rule?.alerts[0] : undefined);
   const notice = alert && answer.notices.find(({ labels }) => hasLabels(labels, alert.labels));
   return {

@@ -15,6 +15,7 @@ const alertOf = (activeAt: number, firedAt: number, more: Partial<MetricsAlert> 
   ...more,
 });
 const ruleOf = (...alerts: readonly MetricsAlert[]): MetricsRule => ({
+  kind: 'alerting',
   name: 'TargetDown',
   group: 'cluster',
   expression: 'up == 0',

@@ -74,6 +74,7 @@ const ruleOf = (
   defaultIntervalInMs: number,
   { usOf }: Clock,
 ): MetricsRule => ({
+  kind: rule.kind,
   name: rule.name,
   group,
   expression: printExpression(rule.expr),
