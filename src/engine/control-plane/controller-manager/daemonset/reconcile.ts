@@ -67,7 +67,8 @@ function byNode(pods: Iterable<Pod>): ReadonlyMap<string, readonly Pod[]> {
     if (there) there.push(pod);
     else found.set(node, [pod]);
   }
-  for (const there of found.values()) there.sort((a, b) => (createdAt(a) < createdAt(b) ? -1 : 1));
+  for (const there of found.values())
+    there.sort((a, b) => (createdAt(a) < createdAt(b) ? -1 : Number(createdAt(a) > createdAt(b))));
   return found;
 }
 

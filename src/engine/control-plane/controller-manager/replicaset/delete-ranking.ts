@@ -1,4 +1,5 @@
 /** Which Pods go first when there are too many. Models controller_utils.go ActivePodsWithRanks with LogarithmicScaleDown. */
+import { insertionSort } from '../../../../base/collections/insertion-sort.ts';
 import { lookupTable } from '../../../../base/lookup.ts';
 import { compareRestarts, createdAt, readySince } from '../../../../kube/pods/pod-ranking.ts';
 import { isPodReady } from '../../../../kube/pods/pod-status.ts';
@@ -65,8 +66,8 @@ export function compareForDeletion(a: RankedPod, b: RankedPod, nowSeconds: numbe
 /** The `count` Pods to delete, in the order of their deletion. Equal ones keep the order they came in. */
 export function podsToDelete(pods: readonly RankedPod[], count: number, nowSeconds: number): readonly Pod[] {
   if (count >= pods.length) return pods.map(({ pod }) => pod);
-  return [...pods]
-    .sort((a, b) => compareForDeletion(a, b, nowSeconds))
+  // Upstream's order is not transitive: equal times tie, while close times go by UID.
+  return insertionSort(pods, (a, b) => compareForDeletion(a, b, nowSeconds))
     .slice(0, count)
     .map(({ pod }) => pod);
 }

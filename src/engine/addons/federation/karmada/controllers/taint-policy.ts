@@ -1,5 +1,5 @@
 /** ClusterTaintPolicies: taints that come and go with the conditions of a cluster. Models pkg/controllers/taint/clustertaintpolicy_controller.go. */
-import { timeText } from '../../../../../kube/notation/time.ts';
+import { parseSeconds, timeText } from '../../../../../kube/notation/time.ts';
 import type { Taint } from '../../../../../kube/types/node.ts';
 import { jsonEqual } from '../../../../../kube/json/value.ts';
 import {
@@ -17,6 +17,9 @@ import { CLUSTERS, TAINT_POLICIES } from '../resources.ts';
 import { clusterMatches } from '../selectors.ts';
 import type { Cluster, ClusterTaintPolicy, MatchCondition } from '../types.ts';
 import { taintsText } from './cluster.ts';
+
+const createdAtOf = ({ metadata }: ClusterTaintPolicy): number =>
+  parseSeconds(metadata.creationTimestamp ?? '') ?? 0;
 
 function observe(memory: null, change: Change, caches: InformerSet): Observed<null> {
   if (change.type === 'synced' || change.type === 'delete') return { memory, keys: [] };
@@ -71,7 +74,7 @@ function reconcile(key: string, view: View<null>): Plan {
       ({ spec: { targetClusters } }) =>
         targetClusters === undefined || clusterMatches(cluster, targetClusters),
     )
-    .sort((a, b) => ((a.metadata.creationTimestamp ?? '') < (b.metadata.creationTimestamp ?? '') ? -1 : 1))
+    .sort((a, b) => createdAtOf(a) - createdAtOf(b))
     .reduce((now, policy) => taintsAfter(cluster, policy, now, time), old);
   if (jsonEqual(taints, old)) return NOTHING_TO_DO;
   const message = `Update Cluster(${key}) with taints(${taintsText(taints)}) succeed`;
