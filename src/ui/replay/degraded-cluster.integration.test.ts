@@ -13,8 +13,8 @@ import { podId } from '../shapes/things/pod.ts';
 import type { DrawnStep } from '../story/stage-step.ts';
 import { SECOND_IN_US } from '../trace/hop-search.ts';
 import { actionStory } from './action-story.ts';
-import { Health } from './fault/health.ts';
-import { partsWith } from './fault/roles.ts';
+import { Health } from './parts/health.ts';
+import { partsWith } from './parts/roles.ts';
 import { storyWordsOf } from './testing/story-words.ts';
 
 const t = translatorFor('en');

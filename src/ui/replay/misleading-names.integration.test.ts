@@ -9,7 +9,7 @@ import { AREAS } from '../scene/testing/story-problems.ts';
 import { type DrawnStep, isDrawnStep } from '../story/stage-step.ts';
 import { actionStory } from './action-story.ts';
 import { shownNodesOf } from './fault/incident.ts';
-import { roleOf } from './fault/roles.ts';
+import { roleOf } from './parts/roles.ts';
 import { clusterAt, nodeNamesOf } from './parts/places.ts';
 
 const PHRASES = [

@@ -14,7 +14,7 @@ import { callOf } from '../cluster-model/messages/calls.ts';
 import type { Command } from './command/command.ts';
 import { NO_RUN } from './command/runs.ts';
 import { endedSteps } from './fault/fault-story.ts';
-import { podKeyOf } from './fault/roles.ts';
+import { podKeyOf } from './parts/roles.ts';
 import { caption } from './fault/texts.ts';
 import type { Shot } from './fault/view.ts';
 

@@ -11,7 +11,7 @@ import { clientsAt, trafficHealthAt } from '../trace/traffic/responses.ts';
 import { CLIENTS } from '../trace/traffic/traffic-log.ts';
 import { endedSteps } from './fault/fault-story.ts';
 import { hopsOf, userRequestsOf } from './fault/observed.ts';
-import { nodeOf } from './fault/roles.ts';
+import { nodeOf } from './parts/roles.ts';
 import { caption } from './fault/texts.ts';
 import { type Flow, type Shot, USERS } from './fault/view.ts';
 

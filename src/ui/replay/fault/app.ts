@@ -5,7 +5,7 @@ import { isPodActive, isPodReady } from '../../../kube/pods/pod-status.ts';
 import { type App, appOf, isSystemObject } from '../../../kube/relations/app.ts';
 import { type Cited, stored } from '../../../protocol/evidence.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { Health } from './health.ts';
+import { Health } from '../parts/health.ts';
 import { type Entry, podsAt, servicesAt } from './node/site.ts';
 
 const SCALED = ['deployments.apps/', 'statefulsets.apps/'] as const;

@@ -18,7 +18,7 @@ import {
 import { inTurns, writeFlows, writesOf } from './observed.ts';
 import { isWithin } from './plane-shots.ts';
 import { isNewPod, podNameOf } from './pods.ts';
-import { roleOf } from './roles.ts';
+import { roleOf } from '../parts/roles.ts';
 import { caption } from './texts.ts';
 import type { Shot } from './view.ts';
 

@@ -7,14 +7,14 @@ import { stored } from '../../../protocol/evidence.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import { backlogOf, podVariablesOf } from './backlog.ts';
-import { Health, isPlaneNeed, type PlaneNeed } from './health.ts';
+import { Health, isPlaneNeed, type PlaneNeed } from '../parts/health.ts';
 import type { Impact } from './impact.ts';
 import { citedNodeOf, type Incident, isInPlane } from './incident.ts';
 import { podsAt } from './node/site.ts';
 import { subjectViewOf } from './opening.ts';
 import { isHindrance, trialRecord, TRIALS } from './plane-shots.ts';
 import { CREATE_COMMANDS, predicted } from './predicted.ts';
-import { partsWith, roleOf } from './roles.ts';
+import { partsWith, roleOf } from '../parts/roles.ts';
 import { servedOf } from './served.ts';
 import { caption, type Named } from './texts.ts';
 import {

@@ -10,7 +10,7 @@ import { showForm } from '../../narration/direction.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { entryIndexOf, type EtcdWrite, etcdWriteFlow, etcdWritesOf, raftHopOf } from './etcd-writes.ts';
-import { Health } from './health.ts';
+import { Health } from '../parts/health.ts';
 import type { Incident } from './incident.ts';
 import { latencyOf, transitsOf } from './latency.ts';
 import { hopFlows, hopsOf, inTurns, isUnanswered } from './observed.ts';
@@ -27,7 +27,7 @@ import {
   turnOf,
 } from './plane-shots.ts';
 import { CREATE_COMMANDS, predicted } from './predicted.ts';
-import { machineOf, nodeOf, partsWith, roleOf } from './roles.ts';
+import { machineOf, nodeOf, partsWith, roleOf } from '../parts/roles.ts';
 import { caption } from './texts.ts';
 import { citedTimingOf, type Flow, type Lane, type Shot, shotAbout, type View } from './view.ts';
 

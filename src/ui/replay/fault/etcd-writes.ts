@@ -6,7 +6,7 @@ import { memberAt } from '../../forms/control-plane/raft/members.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import type { Incident } from './incident.ts';
 import { apiRequestOf, hopsOf } from './observed.ts';
-import { roleOf } from './roles.ts';
+import { roleOf } from '../parts/roles.ts';
 import type { Flow } from './view.ts';
 
 export interface EtcdWrite {

@@ -12,7 +12,7 @@ import { biggestAppOf, mainAppOf } from './app.ts';
 import { backlogKeysOf, backlogOf, backlogShots } from './backlog.ts';
 import { closingShot } from './closing.ts';
 import { type FaultSubject, faultPictures } from './drawing/picture.ts';
-import { isPlaneNeed } from './health.ts';
+import { isPlaneNeed } from '../parts/health.ts';
 import { type Impact, impactOf } from './impact.ts';
 import type { Incident } from './incident.ts';
 import { metersOf } from './latency.ts';

@@ -1,7 +1,7 @@
 /** What a fault has stopped by the end of its story, or why it has stopped nothing. */
-import { Health, type Outage } from './health.ts';
+import { Health, type Outage } from '../parts/health.ts';
 import { type Incident, shownNodesOf } from './incident.ts';
-import { roleOf } from './roles.ts';
+import { roleOf } from '../parts/roles.ts';
 
 /** Why a fault has stopped nothing. */
 type Harmless = 'recovered' | 'slower' | 'clock' | 'absorbed';

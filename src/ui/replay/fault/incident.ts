@@ -18,7 +18,7 @@ import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { isMachineNote } from '../../trace/machines.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { isSilentAt, machineChangeOf } from '../../cluster-model/objects/machines.ts';
-import { cardOf, machineOf, nodeOf, podKeyOf, type Role, roleOf, ROLES } from './roles.ts';
+import { cardOf, machineOf, nodeOf, podKeyOf, type Role, roleOf, ROLES } from '../parts/roles.ts';
 import { TIERS } from './view.ts';
 
 /** What a picture of the cluster is about. */

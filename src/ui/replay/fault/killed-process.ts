@@ -2,7 +2,7 @@
 import type { NoteEvent } from '../../../protocol/trace.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { type Incident, incidentOf } from './incident.ts';
-import { podKeyOf } from './roles.ts';
+import { podKeyOf } from '../parts/roles.ts';
 
 /** Undefined unless a program that the action has run in a container ends that container by `untilUs`. */
 export function killedProcessOf(

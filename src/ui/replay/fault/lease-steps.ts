@@ -6,7 +6,7 @@ import type { HopEvent, NoteEvent } from '../../../protocol/trace.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { backlogOf } from './backlog.ts';
-import { Health } from './health.ts';
+import { Health } from '../parts/health.ts';
 import type { Incident } from './incident.ts';
 import { type Latency, latencyOf } from './latency.ts';
 import { leaseAt, type Vacancy, vacancyOf } from './lease.ts';
@@ -34,7 +34,7 @@ import {
   type TrialRecord,
   type View,
 } from './view.ts';
-import { machineOf, partsWith, roleOf, shortNameOf } from './roles.ts';
+import { machineOf, partsWith, roleOf, shortNameOf } from '../parts/roles.ts';
 import { caption } from './texts.ts';
 
 /** A Lease is shown this long after its last renewal. A shorter wait has no step. */

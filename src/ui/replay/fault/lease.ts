@@ -5,7 +5,7 @@ import type { NoteEvent } from '../../../protocol/trace.ts';
 import { evidenceAt } from '../../trace/evidence-at.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import type { Elected } from './view.ts';
-import { partsWith, shortNameOf } from './roles.ts';
+import { partsWith, shortNameOf } from '../parts/roles.ts';
 
 interface Lease extends Cited {
   /** The holder's machine. Empty once it is released. */

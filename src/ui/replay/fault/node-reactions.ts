@@ -12,7 +12,7 @@ import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { isNewPod, isTaintEvicted, podNameOf, replacementsOf, restartsOf, wasSound } from './pods.ts';
 import { citedNodeOf, type Focus, type Incident } from './incident.ts';
 import { inTurns, writeFlows, writesOf } from './observed.ts';
-import { podKeyOf } from './roles.ts';
+import { podKeyOf } from '../parts/roles.ts';
 import { caption, type Named } from './texts.ts';
 import type { Uids } from './versions.ts';
 import { citedTimingOf, type Shot, shotAbout, type View } from './view.ts';

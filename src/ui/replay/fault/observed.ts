@@ -11,19 +11,12 @@ import type { TraceWindow } from '../../trace/trace-window.ts';
 import { CLIENTS, isHandshake } from '../../trace/traffic/traffic-log.ts';
 import type { Focus } from './incident.ts';
 import './node/texts.ts';
-import { podKeyOf, roleOf } from './roles.ts';
+import { podKeyOf, roleOf } from '../parts/roles.ts';
 import { type Uids, versionAt } from './versions.ts';
 import type { Flow } from './view.ts';
 
 export type WriteVerb =
-  | 'create'
-  | 'bind'
-  | 'delete'
-  | 'status'
-  | 'heartbeat'
-  | 'taint'
-  | 'untaint'
-  | 'update';
+  'create' | 'bind' | 'delete' | 'status' | 'heartbeat' | 'taint' | 'untaint' | 'update';
 
 export interface ObservedWrite {
   readonly key: string;

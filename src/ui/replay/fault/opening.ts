@@ -15,10 +15,10 @@ import { ANYONE, type Fault, type FaultKind } from '../../../protocol/fault.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Note, Tone } from '../../shapes/poses/pose.ts';
-import { Health } from './health.ts';
+import { Health } from '../parts/health.ts';
 import { type Incident, isInPlane } from './incident.ts';
 import { machineChangeOf } from '../../cluster-model/objects/machines.ts';
-import { cardOf, nodeOf, partsWith, podKeyOf, roleOf, shortNameOf } from './roles.ts';
+import { cardOf, nodeOf, partsWith, podKeyOf, roleOf, shortNameOf } from '../parts/roles.ts';
 import { caption, type Named, type Params } from './texts.ts';
 import { ELECTED, type Gauge, leaseRecord, type Shot, TIERS, type View } from './view.ts';
 

@@ -5,14 +5,14 @@ import type { PartId } from '../../../protocol/ids.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { etcdShots } from './etcd-steps.ts';
-import { Health } from './health.ts';
+import { Health } from '../parts/health.ts';
 import type { Incident } from './incident.ts';
 import { leaseShots } from './lease-steps.ts';
 import { hopFlows, hopsOf, isUnanswered } from './observed.ts';
 import { nameOf } from './opening.ts';
 import { afterOf, isHindrance, turnOf } from './plane-shots.ts';
 import { citedTimingOf, type Lane, type Shot } from './view.ts';
-import { machineOf, partsWith, roleOf } from './roles.ts';
+import { machineOf, partsWith, roleOf } from '../parts/roles.ts';
 import { caption } from './texts.ts';
 
 /** A client whose connection was closed has connected to another kube-apiserver by then. */

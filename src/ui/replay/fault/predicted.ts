@@ -5,7 +5,7 @@ import { type Evidence, type Inferred, inferred, observed } from '../../../proto
 import { faultTargetOf } from '../../../protocol/fault.ts';
 import type { NoteEvent, TraceEvent } from '../../../protocol/trace.ts';
 import type { Focus } from './incident.ts';
-import { partsWith } from './roles.ts';
+import { partsWith } from '../parts/roles.ts';
 
 type Story = Pick<Focus, 'trace' | 'action'>;
 

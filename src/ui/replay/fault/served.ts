@@ -7,7 +7,7 @@ import type { Translate } from '../../kit/i18n.ts';
 import { podId } from '../../shapes/things/pod.ts';
 import { evidenceAt } from '../../trace/evidence-at.ts';
 import { appStateOf } from './app.ts';
-import type { PlaneNeed } from './health.ts';
+import type { PlaneNeed } from '../parts/health.ts';
 import type { Impact } from './impact.ts';
 import { type Incident, shownNodesOf } from './incident.ts';
 import { servicesAt } from './node/site.ts';

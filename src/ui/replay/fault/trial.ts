@@ -9,7 +9,7 @@ import { recordId } from '../../shapes/things/record.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { hitsRaft } from './etcd-steps.ts';
 import { etcdWriteFlow, etcdWritesOf } from './etcd-writes.ts';
-import { Health, isPlaneNeed, type Need } from './health.ts';
+import { Health, isPlaneNeed, type Need } from '../parts/health.ts';
 import type { Impact } from './impact.ts';
 import { citedNodeOf, type Incident, isInPlane } from './incident.ts';
 import { type Latency, latencyOf } from './latency.ts';
@@ -26,7 +26,7 @@ import {
   turnOf,
 } from './plane-shots.ts';
 import { clientCommandOf, CREATE_COMMANDS, createCommandOf, pingProgramOf, predicted } from './predicted.ts';
-import { partsWith, type Role, roleOf } from './roles.ts';
+import { partsWith, type Role, roleOf } from '../parts/roles.ts';
 import { caption } from './texts.ts';
 import { type Flow, type Lane, type Shot, shotAbout, TIERS, USERS, type View } from './view.ts';
 

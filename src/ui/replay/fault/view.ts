@@ -8,7 +8,7 @@ import { machineChangeOf } from '../../cluster-model/objects/machines.ts';
 import type { Direction } from '../../narration/direction.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
-import type { Outage } from './health.ts';
+import type { Outage } from '../parts/health.ts';
 import type { Named } from './texts.ts';
 import type { Uids } from './versions.ts';
 

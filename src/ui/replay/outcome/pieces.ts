@@ -39,7 +39,7 @@ import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel, verbLabel } from '../../shapes/trail-label.ts';
 import { hasEverStarted } from '../../story/poses/fields.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
-import { Health } from '../fault/health.ts';
+import { Health } from '../parts/health.ts';
 import { linesBox } from '../parts/lines-box.ts';
 import { evidenceOfMessages, nodeOfMessage } from './messages.ts';
 import type { Hop, Path, Stage } from './path.ts';

@@ -1,7 +1,7 @@
 /** Why a component of the control plane does no work. */
 import { partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { Health } from '../fault/health.ts';
+import { Health } from './health.ts';
 
 export type Downtime = 'stopped' | 'down' | 'cutOff' | 'leaderless';
 

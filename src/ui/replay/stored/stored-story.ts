@@ -266,7 +266,7 @@ export function storedStory(episode: Episode, command: Command, t: Translate): S
   const written = new Set(writes.map(({ key }) => key.split(/[./]/)[0]));
   const selectors = command.exchanges
     .flatMap(({ allCalls }) => allCalls)
-    .filter(({ attributes }) => written.has(attributes.resource))
+    .filter(({ attributes }) => written.has(attributes.resource ?? ''))
     .map(({ query }) => query.get('labelSelector'));
   const chosen = selectors.flatMap(
     (one) => one?.split(',').map((term) => term.split(/[=! ]/)[0] ?? '') ?? [],

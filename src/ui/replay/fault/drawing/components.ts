@@ -29,7 +29,7 @@ import type { Note } from '../../../shapes/poses/pose.ts';
 import { panelPaint, panelTitle } from '../../../shapes/things/panel.ts';
 import { recordPaint } from '../../../shapes/things/record.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
-import { cardOf, machineOf, partsWith, shortNameOf } from '../roles.ts';
+import { cardOf, machineOf, partsWith, shortNameOf } from '../../parts/roles.ts';
 import type { Tier } from '../view.ts';
 import { type Context, WORK_CUE } from './context.ts';
 import { waitBox } from './gauges.ts';

@@ -2,7 +2,7 @@
 import type { Snapshot } from '../../../cluster-model/objects/snapshot.ts';
 import type { Density } from '../../../floor-plan/picture.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import type { Health } from '../health.ts';
+import type { Health } from '../../parts/health.ts';
 import type { Focus } from '../incident.ts';
 import type { Site } from '../node/site.ts';
 import type { Tier, View } from '../view.ts';

@@ -35,7 +35,7 @@ import { linesBox } from '../../parts/lines-box.ts';
 import { isRemovedAt, isSilentAt } from '../../../cluster-model/objects/machines.ts';
 import { type Entry, isAggregated, podsAt } from '../node/site.ts';
 import { isNewPod, neverRuns, podNameOf, wasSound } from '../pods.ts';
-import { nodeOf, podKeyOf, roleOf, shortNameOf } from '../roles.ts';
+import { nodeOf, podKeyOf, roleOf, shortNameOf } from '../../parts/roles.ts';
 import { versionAt } from '../versions.ts';
 import { NETWORK, NEW_POD, SERVICE, USERS } from '../view.ts';
 import { type Context, WORK_CUE } from './context.ts';

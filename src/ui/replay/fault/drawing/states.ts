@@ -8,12 +8,12 @@ import type { Note } from '../../../shapes/poses/pose.ts';
 import { type Child, row } from '../../../diagram/box.ts';
 import type { Surface } from '../../../diagram/frame.ts';
 import { clipped, GROUND, icon, inkOf, LINE, surface, tint, TONES } from '../../../shapes/basics.ts';
-import { Health } from '../health.ts';
+import { Health } from '../../parts/health.ts';
 import { leaseAt } from '../lease.ts';
 import { amountsOf } from '../opening.ts';
 import { ELECTED } from '../view.ts';
 import type { Context } from './context.ts';
-import { machineOf, partsWith, roleOf } from '../roles.ts';
+import { machineOf, partsWith, roleOf } from '../../parts/roles.ts';
 
 const LOOKS: Readonly<Partial<Record<Fault['kind'], Omit<Note, 'text'>>>> = {
   pause: { tone: 'warning', icon: 'standby' },

@@ -10,7 +10,7 @@ import type { ReplayStep } from '../../../narration/story-step.ts';
 import { schedulingMotions } from '../../../story/motions/schedule.ts';
 import { stepsOf } from '../../../story/steps.ts';
 import { machineChangeOf } from '../../../cluster-model/objects/machines.ts';
-import { Health } from '../health.ts';
+import { Health } from '../../parts/health.ts';
 import { type Change, changedCountOf, changesOf, matching } from '../node-reactions.ts';
 import { writesOf } from '../observed.ts';
 import { isCordonedAt, nodeChangesOf, SETTLE_IN_US } from './changes.ts';

@@ -13,15 +13,7 @@ export const SETTLE_IN_US = SECOND_IN_US / 20;
 
 type NodeChange = 'unknown' | 'notReady' | 'ready' | 'untainted' | 'pressure' | 'gone';
 type PodChange =
-  | 'deleted'
-  | 'removed'
-  | 'evicted'
-  | 'lost'
-  | 'rejected'
-  | 'restarted'
-  | 'unready'
-  | 'resumed'
-  | 'replaced';
+  'deleted' | 'removed' | 'evicted' | 'lost' | 'rejected' | 'restarted' | 'unready' | 'resumed' | 'replaced';
 
 const LIFECYCLE_TAINT = /^node\.kubernetes\.io\/(?!unschedulable)/;
 

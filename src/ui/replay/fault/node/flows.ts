@@ -5,7 +5,7 @@ import type { HopEvent } from '../../../../protocol/trace.ts';
 import { isWatchEvent } from '../../../cluster-model/objects/writes.ts';
 import { podId } from '../../../shapes/things/pod.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
-import { Health } from '../health.ts';
+import { Health } from '../../parts/health.ts';
 import { NODES_MAX } from '../incident.ts';
 import { hopFlows, hopsOf, inTurns, writeFlows, writesOf, type WriteVerb } from '../observed.ts';
 import {
@@ -15,7 +15,7 @@ import {
   predicted,
   requestProgramOf,
 } from '../predicted.ts';
-import { nodeOf, roleOf } from '../roles.ts';
+import { nodeOf, roleOf } from '../../parts/roles.ts';
 import { type Flow, NETWORK, NEW_POD, SERVICE, USERS } from '../view.ts';
 import { leaseKeyOf } from '../node-reactions.ts';
 import { SETTLE_IN_US } from './changes.ts';

@@ -8,7 +8,7 @@ import { fact } from '../../../../protocol/cited-text.ts';
 import { allOf, type Evidence, observed } from '../../../../protocol/evidence.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
-import { Health } from '../health.ts';
+import { Health } from '../../parts/health.ts';
 import {
   type Change,
   changedCountOf,

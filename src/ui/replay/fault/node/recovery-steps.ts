@@ -6,7 +6,7 @@ import { phrasing } from '../../../../protocol/cited-text.ts';
 import { allOf, observed } from '../../../../protocol/evidence.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
-import { Health } from '../health.ts';
+import { Health } from '../../parts/health.ts';
 import { changedCountOf, leaseKeyOf } from '../node-reactions.ts';
 import { versionAt } from '../versions.ts';
 import { areEqual } from '../view.ts';

@@ -10,12 +10,12 @@ import { isUnschedulable } from '../../../cluster-model/objects/effect.ts';
 import { machineChangeOf } from '../../../cluster-model/objects/machines.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { Health, type Need } from '../health.ts';
+import { Health, type Need } from '../../parts/health.ts';
 import { type Incident, isOutOfService } from '../incident.ts';
 import { changesOf, matching } from '../node-reactions.ts';
 import { wasSound } from '../pods.ts';
 import type { TrialKind } from '../predicted.ts';
-import { nodeOf, partsWith, podKeyOf, roleOf } from '../roles.ts';
+import { nodeOf, partsWith, podKeyOf, roleOf } from '../../parts/roles.ts';
 
 /** `node` is the machine, its kubelet or its runtime. `rules` is kube-proxy or the policy agent. */
 type Subject = 'node' | 'rules' | 'network' | 'pod';

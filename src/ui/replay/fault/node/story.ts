@@ -6,7 +6,7 @@ import { isOnLink } from '../../../../protocol/fault.ts';
 import type { Note } from '../../../shapes/poses/pose.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { biggestAppOf, mainAppOf } from '../app.ts';
-import { Health } from '../health.ts';
+import { Health } from '../../parts/health.ts';
 import { compareTrips, renewalsOf } from '../latency.ts';
 import { machineChangeOf } from '../../../cluster-model/objects/machines.ts';
 import { noteOf, openingOf } from '../opening.ts';
