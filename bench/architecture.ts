@@ -19,7 +19,9 @@ export async function run(): Promise<void> {
   try {
     const page = await harness.open(
       {},
-      async (blank) => void (await blank.addInitScript(giveTimer)),
+      async (blank) => {
+        await blank.addInitScript(giveTimer);
+      },
       '/?view=architecture',
     );
     const sinceNavigation = () => page.evaluate(() => Math.round(performance.now()));

@@ -22,7 +22,7 @@ export async function bundle(entry: string, name: string): Promise<string> {
       outDir: join(OUT, name),
       emptyOutDir: true,
       copyPublicDir: false,
-      target: 'node20',
+      target: 'node26',
       minify: true,
       rolldownOptions: { output: { entryFileNames: 'bench.mjs', chunkFileNames: '[name]-[hash].mjs' } },
     },

@@ -23,7 +23,9 @@ export async function run(): Promise<void> {
     for (const from of STEPS) {
       const page = await harness.open(
         {},
-        async (blank) => void (await blank.addInitScript(giveTimer)),
+        async (blank) => {
+          await blank.addInitScript(giveTimer);
+        },
         `/#${from}`,
       );
       await page.locator('[data-step]').waitFor({ state: 'attached', timeout: 90_000 });

@@ -98,10 +98,9 @@ export async function run(): Promise<void> {
   const harness = await openPageHarness();
   try {
     for (const name of ['first-pod', 'hundred']) {
-      const page = await harness.open(
-        { viewport: { width: 1366, height: 768 } },
-        async (blank) => void (await blank.addInitScript(giveTimer)),
-      );
+      const page = await harness.open({ viewport: { width: 1366, height: 768 } }, async (blank) => {
+        await blank.addInitScript(giveTimer);
+      });
       await openScene(page, SCENE_EXAMPLES[name] as SceneExample);
       const frames = await withWork(page, timeMotions);
       await page.evaluate(() =>
@@ -120,7 +119,9 @@ export async function run(): Promise<void> {
     ] as const) {
       const page = await harness.open(
         { viewport: { width: 1366, height: 768 } },
-        async (blank) => void (await blank.addInitScript(giveTimer)),
+        async (blank) => {
+          await blank.addInitScript(giveTimer);
+        },
         '/?mode=playground',
       );
       process.stdout.write(
@@ -131,7 +132,9 @@ export async function run(): Promise<void> {
     for (const cluster of CLUSTERS) {
       const page = await harness.open(
         { viewport: { width: 1366, height: 768 } },
-        async (blank) => void (await blank.addInitScript(giveTimer)),
+        async (blank) => {
+          await blank.addInitScript(giveTimer);
+        },
         '/?mode=playground',
       );
       process.stdout.write(

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 import module from 'node:module';
 
-// From Node 22.8 on, later runs need not compile the bundle again.
-module.enableCompileCache?.();
+// Later runs need not compile the bundle again.
+module.enableCompileCache();
 // npm checks that this file exists before it runs `prepare`, which builds the command itself.
 await import(new URL('cli/command.js', import.meta.url).href);

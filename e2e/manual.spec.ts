@@ -48,8 +48,12 @@ test('under a sub-path, the manual navigates and searches in both languages, wit
   page,
 }) => {
   const badRequests: string[] = [];
-  page.on('request', (request) => void (request.url().startsWith(site) || badRequests.push(request.url())));
-  page.on('response', (response) => void (response.status() < 400 || badRequests.push(response.url())));
+  page.on('request', (request) => {
+    if (!request.url().startsWith(site)) badRequests.push(request.url());
+  });
+  page.on('response', (response) => {
+    if (response.status() >= 400) badRequests.push(response.url());
+  });
   const title = page.getByRole('heading', { level: 1 });
   const headerLink = (name: string) => page.getByRole('banner').getByRole('link', { name });
 

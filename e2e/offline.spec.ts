@@ -30,7 +30,9 @@ async function gradeHandIn(page: Page): Promise<void> {
 // CI checks the service worker in sub-path.spec.ts.
 test('without a network the first Pod runs after one visit', { tag: '@full' }, async ({ page, context }) => {
   await page.goto('/');
-  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+  await page.evaluate(async () => {
+    await navigator.serviceWorker.ready;
+  });
   await context.setOffline(true);
   await page.reload();
   await playFirstPod(page);

@@ -17,7 +17,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci
       - run: npm run release -- --tag "$GITHUB_REF_NAME"
       - run: npm run site:check -- --links-only

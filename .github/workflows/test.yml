@@ -29,8 +29,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          # The oldest supported version. The nightly run covers the others.
-          node-version: 20
+          node-version: 26
           cache: npm
       - run: npm ci
       # The runner image already has Chrome and Firefox.
@@ -64,7 +63,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - run: npm install
       - name: npm start
@@ -80,7 +79,6 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: [20, 22, 24]
         # The full run takes many hours of processor time, so eight machines share it.
         shard: [1, 2, 3, 4, 5, 6, 7, 8]
     steps:
@@ -89,7 +87,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm ci
       # The runner image already has Chrome and Firefox.
@@ -101,7 +99,7 @@ jobs:
         if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: test-results-node-${{ matrix.node }}-${{ matrix.shard }}
+          name: test-results-full-${{ matrix.shard }}
           path: test-results
           if-no-files-found: ignore
           retention-days: 7

@@ -15,7 +15,9 @@ export function print(row: string, figures: object): void {
 export async function withPlayground(measure: (page: Page) => Promise<void>): Promise<void> {
   const harness = await openPageHarness();
   try {
-    const prepare = async (blank: Page) => void (await blank.addInitScript(giveTimer));
+    const prepare = async (blank: Page) => {
+      await blank.addInitScript(giveTimer);
+    };
     const page = await harness.open({ viewport: { width: 1366, height: 768 } }, prepare, '/?mode=playground');
     await waitForWorld(page);
     await page.evaluate(() => window.__orrery.playhead.pause());

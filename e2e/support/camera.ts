@@ -10,7 +10,7 @@ const STILL_FRAMES = 6;
 export const waitForCamera = (page: Page): Promise<number> =>
   page.evaluate(async (stillFrames) => {
     let last: string | undefined;
-    for (let still = 0; still < stillFrames; ) {
+    for (let still = 0; still < stillFrames;) {
       await new Promise(requestAnimationFrame);
       const [viewport, next] = document.querySelectorAll<HTMLElement>('#map .react-flow__viewport');
       // There are two canvases while one view replaces another.

@@ -186,7 +186,8 @@ export async function makeMove(walkPage: WalkPage, move: Move): Promise<void> {
       for (let presses = 0; presses < move.times; presses += 1) await page.keyboard.press(move.key);
       return;
     case 'open':
-      return void (await page.goto(move.address));
+      await page.goto(move.address);
+      return;
     case 'resize':
       return resize(walkPage, move.size);
     case 'back':
@@ -194,6 +195,7 @@ export async function makeMove(walkPage: WalkPage, move: Move): Promise<void> {
       if (await page.evaluate<boolean>('navigation.canGoBack')) await page.goBack();
       return;
     case 'reload':
-      return void (await page.reload());
+      await page.reload();
+      return;
   }
 }

@@ -54,7 +54,9 @@ export async function openFirefox(): Promise<DrivenBrowser> {
     const call = caller(wire);
     await call('WebDriver:NewSession', { capabilities: { alwaysMatch: { pageLoadStrategy: 'none' } } });
     return {
-      open: async (url) => void (await call('WebDriver:Navigate', { url })),
+      open: async (url) => {
+        await call('WebDriver:Navigate', { url });
+      },
       run: (script) => call('WebDriver:ExecuteScript', { script, args: [] }),
       ...inputOver((actions) => call('WebDriver:PerformActions', { actions })),
       screenshot: async () =>
@@ -90,7 +92,7 @@ function caller(wire: Socket): Call {
   const waiting = new Map<number, (answer: Answer) => void>();
   let heard: Buffer = Buffer.alloc(0);
   let lastId = 0;
-  wire.on('data', (more) => {
+  wire.on('data', (more: Buffer) => {
     heard = Buffer.concat([heard, more]);
     for (let start = heard.indexOf(':') + 1; start > 0; start = heard.indexOf(':') + 1) {
       const end = start + Number(heard.subarray(0, start - 1).toString());

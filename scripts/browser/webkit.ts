@@ -52,7 +52,9 @@ export async function openWebKit(): Promise<DrivenBrowser> {
     const session = `${root}/session/${sessionId}`;
     await call('POST', `${session}/window/rect`, { x: 0, y: 0, width: 1440, height: 900 });
     return {
-      open: async (url) => void (await call('POST', `${session}/url`, { url })),
+      open: async (url) => {
+        await call('POST', `${session}/url`, { url });
+      },
       run: (script) => call('POST', `${session}/execute/sync`, { script, args: [] }),
       ...inputOver((actions) => call('POST', `${session}/actions`, { actions })),
       screenshot: async () => Buffer.from(String(await call('GET', `${session}/screenshot`)), 'base64'),

@@ -32,7 +32,7 @@ beforeAll(async () => {
     build: {
       ssr: join(ROOT, 'src/host/testing/worker-core-entry.ts'),
       outDir: BUILT,
-      target: 'node20',
+      target: 'node26',
       rolldownOptions: { output: { entryFileNames: 'engine.mjs', chunkFileNames: '[name]-[hash].mjs' } },
     },
     ssr: { noExternal: true },

@@ -20,7 +20,7 @@ await build({
     ssr: 'scripts/cli/command.ts',
     // As deep as scripts/cli, so that serve.ts finds dist/ by the same relative path.
     outDir: 'bin/cli',
-    target: 'node20',
+    target: 'node26',
     rolldownOptions: {
       output: { entryFileNames: '[name].js', chunkFileNames: '[name].js' },
       // The "use client" of lucide-react means nothing here.

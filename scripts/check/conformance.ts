@@ -60,7 +60,7 @@ async function bundleServer(): Promise<string> {
     build: {
       ssr: 'src/host/node/serve-main.ts',
       outDir: CACHE,
-      target: 'node20',
+      target: 'node26',
       rolldownOptions: { output: { entryFileNames: 'serve.js' } },
     },
   });

@@ -47,7 +47,9 @@ function linesOf(run: Run, heard: readonly Update[]): readonly string[] {
 
 function inNode(run: Run, pattern: Pattern): readonly string[] {
   const heard: Update[] = [];
-  const host = new SessionHost((update) => void (TELLING.includes(update.kind) && heard.push(update)));
+  const host = new SessionHost((update) => {
+    if (TELLING.includes(update.kind)) heard.push(update);
+  });
   for (const command of PATTERNS[pattern](run)) host.handle(command);
   return linesOf(run, heard);
 }

@@ -1,7 +1,4 @@
-/**
- * Reads an npm package's files without installing it. The packages with the API descriptions require Node.js 22
- * for their code, which is never run here. As dependencies, they would make `npm install` warn on Node.js 20.
- */
+/** Reads an npm package's files without installing it or its dependencies. Only its declarations are needed. */
 import { execSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
@@ -41,7 +38,7 @@ function download({ spec, integrity }: PinnedPackage, path: string): void {
 /** The regular files of a ustar archive, by their path below its top folder. */
 function filesOf(tar: Buffer): ReadonlyMap<string, Buffer> {
   const files = new Map<string, Buffer>();
-  for (let at = 0; at < tar.length && tar[at] !== 0; ) {
+  for (let at = 0; at < tar.length && tar[at] !== 0;) {
     const header = tar.subarray(at, at + BLOCK_IN_BYTES);
     const field = (start: number, length: number): string =>
       header.toString('utf8', start, start + length).split('\0', 1)[0] ?? '';

@@ -38,6 +38,7 @@ export function ResizeHandle({ axis, value, min, max, onResize }: PanelSize) {
       aria-valuenow={value}
       aria-valuemin={min}
       aria-valuemax={max}
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a separator with a value is a widget
       tabIndex={0}
       data-own-arrows
       onPointerDown={(event) => event.currentTarget.setPointerCapture(event.pointerId)}

@@ -7,8 +7,7 @@ export const DOWNLOAD_FAILURES = ['declined', 'unreachable', 'too-large', 'not-t
 export type DownloadFailure = (typeof DOWNLOAD_FAILURES)[number];
 
 export type DownloadResult =
-  | { readonly status: number; readonly text: string }
-  | { readonly failure: DownloadFailure };
+  { readonly status: number; readonly text: string } | { readonly failure: DownloadFailure };
 
 export interface PendingDownload {
   readonly url: string;

@@ -5,8 +5,7 @@ export const ANYONE: PartId = '*';
 
 /** What a fault of a link lies on: the way between two parts in both directions, or in one only. One of the ends may be `ANYONE`. */
 export type FaultLink =
-  | { readonly a: PartId; readonly b: PartId }
-  | { readonly from: PartId; readonly to: PartId };
+  { readonly a: PartId; readonly b: PartId } | { readonly from: PartId; readonly to: PartId };
 
 /** A fault as data: goes through the kernel like any message and is part of the trace and of the hash. */
 export type Fault =

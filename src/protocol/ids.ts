@@ -40,13 +40,4 @@ export type PartKind =
  * `docker`: Docker's own API; `task`: containerd's services for processes of containers; `exec`: a program begins another and waits for its end.
  */
 export type Wire =
-  | 'http'
-  | 'etcd'
-  | 'raft'
-  | 'cri'
-  | 'netlink'
-  | 'syscall'
-  | 'packet'
-  | 'docker'
-  | 'task'
-  | 'exec';
+  'http' | 'etcd' | 'raft' | 'cri' | 'netlink' | 'syscall' | 'packet' | 'docker' | 'task' | 'exec';

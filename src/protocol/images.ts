@@ -58,8 +58,7 @@ export interface ImageStoresView {
 }
 
 export type ImageStore =
-  | { readonly place: 'computer' | 'registry' }
-  | { readonly place: 'node'; readonly node: string };
+  { readonly place: 'computer' | 'registry' } | { readonly place: 'node'; readonly node: string };
 
 export interface DockerfileLine {
   readonly line: number;

@@ -6,13 +6,7 @@ import type { EventId } from './ids.ts';
 import type { ImageResult } from './images.ts';
 
 export type ConnectionFailure =
-  | 'noConfig'
-  | 'address'
-  | 'refused'
-  | 'unreachable'
-  | 'certificate'
-  | 'handshake'
-  | 'silent';
+  'noConfig' | 'address' | 'refused' | 'unreachable' | 'certificate' | 'handshake' | 'silent';
 
 /** The first of a client's kubeconfig files, if none of them exists. */
 export interface MissingConfig {

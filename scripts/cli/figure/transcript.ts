@@ -58,7 +58,7 @@ export function readTranscript(code: readonly string[], language: string): Trans
   const output: string[] = [];
   /** That of the first prompt. A prompt that is indented further is output, as in a chart's notes. */
   let indent: number | undefined;
-  for (let at = 0; at < code.length; ) {
+  for (let at = 0; at < code.length;) {
     const line = code[at] ?? '';
     const [sign, spaces = ''] = prompt.exec(line) ?? [];
     let lines: readonly string[] = [line];

@@ -7,7 +7,7 @@ export const OLDEST_BROWSERS = { chrome: '111', firefox: '121', safari: '16.4' }
 export function isBrowserSupported(): boolean {
   try {
     // Safari. As a literal, it would be a syntax error there.
-    void new RegExp('(?<=a)b');
+    new RegExp('(?<=a)b').test('');
     // Chrome, then Firefox.
     return CSS.supports('color: color-mix(in srgb, red, blue)') && CSS.supports('selector(:has(a))');
   } catch {

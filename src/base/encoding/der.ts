@@ -13,7 +13,7 @@ export const SEQUENCE = 0x30;
 /** The values in `bytes`, one after another. Empty if they are malformed. */
 export function readDer(bytes: Bytes = []): readonly DerValue[] {
   const values: DerValue[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const [tag = 0, first = Number.POSITIVE_INFINITY] = bytes.slice(at, at + 2);
     const extra = first < 0x80 ? 0 : first - 0x80;
     const start = at + 2 + extra;

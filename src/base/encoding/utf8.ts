@@ -68,7 +68,7 @@ export const CODES_PER_CALL = 4096;
 export function utf8Text(bytes: ArrayLike<number>, replace: (byte: number) => number = () => 0xfffd): string {
   let text = '';
   const codes: number[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const [code, length] = codePointAt(bytes, at) ?? [replace(bytes[at] as number), 1];
     if (codes.push(code) === CODES_PER_CALL) text += String.fromCodePoint(...codes.splice(0));
     at += length;

@@ -35,15 +35,7 @@ export interface GoMap {
 }
 
 export type GoValue =
-  | string
-  | number
-  | boolean
-  | undefined
-  | GoInt
-  | GoStringer
-  | GoStruct
-  | readonly GoValue[]
-  | GoMap;
+  string | number | boolean | undefined | GoInt | GoStringer | GoStruct | readonly GoValue[] | GoMap;
 
 const TYPES = new WeakMap<object, string>();
 

@@ -42,7 +42,7 @@ function patternOf(program: Program, prefersLongest: boolean): Pattern {
   const findAll = (text: string, count = Number.POSITIVE_INFINITY, onSteps?: (steps: number) => void) => {
     const matcher = new Matcher(program, text, prefersLongest);
     const matches: Match[] = [];
-    for (let from = 0; matches.length < count; ) {
+    for (let from = 0; matches.length < count;) {
       const slots = matcher.search(from);
       if (slots === undefined) break;
       const match = matchOf(text, slots);

@@ -26,8 +26,7 @@ export interface Repeat {
 
 /** `unavailable` means that the request could not be sent. */
 export type RepeatResult =
-  | { readonly kind: 'succeeded'; readonly outcome: Text }
-  | { readonly kind: 'failed' | 'unavailable' };
+  { readonly kind: 'succeeded'; readonly outcome: Text } | { readonly kind: 'failed' | 'unavailable' };
 
 /** Running these again neither undoes the fix, nor fails because of their first run. */
 const READS =

@@ -86,12 +86,7 @@ export interface HttpFrame {
 }
 
 export type HttpMessage =
-  | HttpRequest
-  | HttpResponse
-  | HttpStreamEvent
-  | HttpStreamEnd
-  | HttpCancel
-  | HttpFrame;
+  HttpRequest | HttpResponse | HttpStreamEvent | HttpStreamEnd | HttpCancel | HttpFrame;
 
 /** First value of a header, or empty. */
 export function headerOf(request: Pick<HttpRequest, 'headers'>, name: string): string {

@@ -42,8 +42,7 @@ export interface NetworkDump {
 
 /** `lines`: what the tool prints on its standard output. `message`: its words when it fails; nothing has changed then. */
 export type RuleAnswer =
-  | { readonly ok: true; readonly lines: readonly string[] }
-  | { readonly ok: false; readonly message: string };
+  { readonly ok: true; readonly lines: readonly string[] } | { readonly ok: false; readonly message: string };
 
 /**
  * Begins the names of timers that a kernel rings (`context.stir`) of a kube-proxy whose canary chain has vanished; the family follows: `flushed/ipv4`. So its next look finds

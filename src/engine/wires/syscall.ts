@@ -44,12 +44,7 @@ export const CONNECTED = 'connected';
 
 /** Error numbers of Linux, as programs name them. */
 export type SocketError =
-  | 'EADDRINUSE'
-  | 'ECONNREFUSED'
-  | 'ECONNRESET'
-  | 'ETIMEDOUT'
-  | 'EHOSTUNREACH'
-  | 'ENETUNREACH';
+  'EADDRINUSE' | 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT' | 'EHOSTUNREACH' | 'ENETUNREACH';
 
 export type SocketEvent =
   | {

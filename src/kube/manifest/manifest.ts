@@ -51,8 +51,7 @@ export interface ManifestDocument {
 }
 
 export type Manifest =
-  | { readonly documents: readonly ManifestDocument[] }
-  | { readonly error: ManifestProblem };
+  { readonly documents: readonly ManifestDocument[] } | { readonly error: ManifestProblem };
 
 export const MANIFEST_BYTES_MAX = 3 * 1024 * 1024;
 const DEPTH_MAX = 100;
@@ -154,7 +153,7 @@ function nestsTooDeep(text: string): boolean {
 /** Blocks within blocks nest by indentation. */
 function indentsTooDeep(text: string): boolean {
   const open: number[] = [];
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     let indent = 0;
     while (text.charCodeAt(at + indent) === 32) indent += 1;
     const end = text.indexOf('\n', at);

@@ -179,7 +179,7 @@ export function nextTime(schedule: Schedule, unixSeconds: number): number | unde
     if (!(day.star || weekday.star ? inMonth && inWeek : inMonth || inWeek)) continue;
     // Real hours of this local day, one after another: those that clocks skip are not there, those they show twice come twice.
     const midnight = unixOf(zone, days * SECONDS_A_DAY);
-    for (let unix = Math.max(from, midnight); Math.floor(localOf(unix) / SECONDS_A_DAY) === days; ) {
+    for (let unix = Math.max(from, midnight); Math.floor(localOf(unix) / SECONDS_A_DAY) === days;) {
       const local = localOf(unix);
       const second = local - days * SECONDS_A_DAY;
       if (!hour.values.has(Math.floor(second / 3600))) unix += 3600 - (second % 3600);

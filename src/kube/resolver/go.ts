@@ -18,8 +18,7 @@ const NAME_MAX = 254;
 
 type Failure = 'no such host' | 'server misbehaving' | 'i/o timeout' | 'connection refused';
 type QueryOutcome =
-  | { readonly answer: ResolverAnswer }
-  | { readonly failure: Failure; readonly server: string };
+  { readonly answer: ResolverAnswer } | { readonly failure: Failure; readonly server: string };
 
 /** Names below .onion are none of the DNS' business (RFC 7686). */
 const isAsked = (name: string) => name.length <= NAME_MAX && !/(^|\.)onion\.$/i.test(name);

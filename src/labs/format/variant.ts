@@ -35,7 +35,7 @@ function plantedFaults(
   const groupOf = (id: string): string => faults.get(id)?.group || id;
   const planted: string[] = [];
   // The first fault rotates with the seed, so that a few consecutive seeds cover every fault.
-  for (let next = ids[seed % ids.length]; next !== undefined && planted.length < count; ) {
+  for (let next = ids[seed % ids.length]; next !== undefined && planted.length < count;) {
     planted.push(next);
     const left = ids.filter((id) => !planted.some((other) => groupOf(other) === groupOf(id)));
     next = left.length === 0 ? undefined : stream.pick(left);

@@ -45,13 +45,7 @@ export interface WebhookCallFacts {
 }
 
 export type WebhookOutcome =
-  | 'allowed'
-  | 'patched'
-  | 'denied'
-  | 'bad-patch'
-  | 'failed'
-  | 'timeout'
-  | 'not-simulated';
+  'allowed' | 'patched' | 'denied' | 'bad-patch' | 'failed' | 'timeout' | 'not-simulated';
 
 export type WebhookReturned = WebhookCalled & {
   readonly outcome: WebhookOutcome;

@@ -35,7 +35,7 @@ export class Splitter {
     const source = [this.#rest, piece].join('');
     this.#hasObjects ||= source.includes('"metadata"');
     this.#rest = '';
-    for (let at = 0; at >= 0 && at < source.length; )
+    for (let at = 0; at >= 0 && at < source.length;)
       at = this.#json ? this.#readJson(this.#json, source, at) : this.#readLine(source, at);
   }
 

@@ -13,7 +13,7 @@ export function open(
   const files = contents.map((content, i) => {
     const bytes = Buffer.from(content);
     const chunks: Buffer[] = [];
-    for (let at = 0; at < bytes.length; ) chunks.push(bytes.subarray(at, (at += nextChunkSize())));
+    for (let at = 0; at < bytes.length;) chunks.push(bytes.subarray(at, (at += nextChunkSize())));
     return { name: String(i + 1), sizeInBytes: bytes.length, open: () => Readable.from(chunks) };
   });
   return readSnapshot(files, { bytesMax: 2 ** 26, objectsMax: 10_000, ...options });

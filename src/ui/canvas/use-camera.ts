@@ -1,6 +1,6 @@
 /** The picture always fits, so the camera moves only when the user pans, zooms or follows a message. */
 
-import { useReactFlow, useStore } from '@xyflow/react';
+import { useReactFlow, useOptionsStore } from '@xyflow/react';
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { type Viewport, viewportFor } from '../diagram/camera.ts';
 import { centreOf, clamp, inflate, type Point, type Rect, type Size } from '../diagram/geometry.ts';
@@ -23,7 +23,7 @@ export interface Camera {
 export function useCamera(fitted: Viewport, screen: Size): Camera {
   const session = useSession();
   const flow = useReactFlow();
-  const isReady = useStore((state) => state.panZoom !== null);
+  const isReady = useOptionsStore((state) => state.panZoom !== null);
   const [mode, setMode] = useState<'fitted' | 'free' | 'following'>('fitted');
   const isMoved = mode !== 'fitted';
   const wasMoved = useRef(false);

@@ -135,7 +135,7 @@ export function* ordersOf(trace: TraceWindow, run: Run): Generator<RunOrder, Not
 /** In a cluster that has just booted. */
 export function playRun({ trace, act, runTo }: HeadlessRun, run: Run): NoteEvent {
   const orders = ordersOf(trace, run);
-  for (let line = ''; ; ) {
+  for (let line = ''; ;) {
     const { done, value } = orders.next();
     if (done) return value;
     if (value.action?.kind === 'kubectl') line = value.action.line;

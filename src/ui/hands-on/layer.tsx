@@ -1,5 +1,5 @@
 /** What the Playground adds around the cluster's picture. */
-import { useStore } from '@xyflow/react';
+import { useOptionsStore } from '@xyflow/react';
 import { useEffect, useMemo } from 'react';
 import type { ActionOutcome } from '../../protocol/preview.ts';
 import type { Size } from '../diagram/geometry.ts';
@@ -44,7 +44,7 @@ interface LayerProps {
 
 export function HandsOnLayer({ viewing: { controls, menu, form }, outcome }: LayerProps) {
   const session = useSession();
-  const element = useStore(({ domNode }) => domNode?.parentElement);
+  const element = useOptionsStore(({ domNode }) => domNode?.parentElement);
   /* Without its menu, the selection is shown in the inspector again. */
   useEffect(
     () => () => {

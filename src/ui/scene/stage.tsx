@@ -1,7 +1,7 @@
 /** The canvas of the Cluster view in every mode, on React Flow. */
-import { ReactFlowProvider, type ReactFlowState, useStore } from '@xyflow/react';
+import { ReactFlowProvider, type ViewportStore, useViewportStore } from '@xyflow/react';
 import { type RefObject, use, useCallback, useEffect, useMemo, useState } from 'react';
-import { shallow } from 'zustand/shallow';
+import { useShallow } from 'zustand/react/shallow';
 import { visibleRectOf } from '../diagram/camera.ts';
 import type { Frame } from '../diagram/frame.ts';
 import { inflate, type Point, point, type Rect, rect, scaled, type Size } from '../diagram/geometry.ts';
@@ -53,7 +53,7 @@ interface StageProps {
 
 /** A zoomed-in large cluster draws only the cards near the screen. */
 function nearScreen(
-  { transform: [x, y, zoom], width, height }: ReactFlowState,
+  { transform: [x, y, zoom], width, height }: ViewportStore,
   detailZoom: number,
 ): Rect | undefined {
   if (detailZoom < 2) return undefined;
@@ -133,7 +133,7 @@ function Flow({
   const room = useRoom(root, area, isStill, useHasButtons(!isStill && !isCompared && !isNarrow));
   // A camera that only glides into place opens nothing.
   const [isMoved, setIsMoved] = useState(false);
-  const zoomStep = useStore(({ transform }) => (isMoved ? zoomStepOf(transform[2] / room.zoom) : 1));
+  const zoomStep = useViewportStore(({ transform }) => (isMoved ? zoomStepOf(transform[2] / room.zoom) : 1));
   const [expanded, setExpanded] = useState<readonly string[]>([]);
   const viewing = useViewing(zoomStep, expanded, controls);
   const shown = useScene({
@@ -172,7 +172,7 @@ function Flow({
     [session, zoomTo, zoom],
   );
   const onSelectedAt = useCallback(({ x, y }: Point) => follow(point(x / zoom, y / zoom)), [follow, zoom]);
-  const visible = useStore((flow) => nearScreen(flow, zoom), shallow);
+  const visible = useViewportStore(useShallow((flow) => nearScreen(flow, zoom)));
   return (
     <>
       <FlowCanvas

@@ -277,10 +277,10 @@ export class SessionSwitcher {
   /** Adds a run to the user's session of its world, and starts the engine only once for both. */
   async openRun(run: PreparedRun, name: string | undefined): Promise<void> {
     const { store, playhead, saver } = this.#deps;
-    if (sessionNameOf(run) !== this.currentName())
-      return void (await this.#switchTo(sessionNameOf(run), this.#freshPosition(run.preset), {
-        added: [run, name],
-      }));
+    if (sessionNameOf(run) !== this.currentName()) {
+      await this.#switchTo(sessionNameOf(run), this.#freshPosition(run.preset), { added: [run, name] });
+      return;
+    }
     this.#deps.player.reset();
     playhead.pause();
     const place = this.position();

@@ -1,8 +1,3 @@
 /** A command for the map. `move-*` moves the selected card. */
 export type ViewCommand =
-  | 'follow'
-  | 'zoom-in'
-  | 'zoom-out'
-  | 'fit'
-  | 'leave'
-  | `move-${'left' | 'up' | 'right' | 'down'}`;
+  'follow' | 'zoom-in' | 'zoom-out' | 'fit' | 'leave' | `move-${'left' | 'up' | 'right' | 'down'}`;

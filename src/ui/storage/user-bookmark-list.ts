@@ -17,7 +17,7 @@ export function userBookmarksOnBranch({
 }: BookmarkState): readonly UserBookmark[] {
   const found: UserBookmark[] = [];
   let untilUs = Number.POSITIVE_INFINITY;
-  for (let at = branches.find(({ id }) => id === branch); at !== undefined; ) {
+  for (let at = branches.find(({ id }) => id === branch); at !== undefined;) {
     const { id, parent, forkAtUs } = at;
     for (const mark of bookmarks) if (mark.branch === id && mark.atUs <= untilUs) found.push(mark);
     untilUs = Math.min(untilUs, forkAtUs);

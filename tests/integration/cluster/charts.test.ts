@@ -55,7 +55,7 @@ describe.each(charts)('the chart %s', (_id, chart) => {
 
   test('reaches each of its states from the first', () => {
     const reached = new Set<string>([chart.picture.initial]);
-    for (let before = 0; before < reached.size; ) {
+    for (let before = 0; before < reached.size;) {
       before = reached.size;
       for (const { from, to } of chart.picture.transitions) {
         const inside = [...reached].some((state) => state === from || state.startsWith(`${from}.`));

@@ -138,7 +138,7 @@ export class TestPage extends Finder implements Tab, LocatorHost {
   async until<T>(attempt: () => T | Promise<T>, timeoutInMs = TIMEOUT_IN_MS): Promise<T> {
     const { runGate } = this.profile;
     await this.#advance(0);
-    for (let waitedInMs = 0, runs = 1; ; ) {
+    for (let waitedInMs = 0, runs = 1; ;) {
       try {
         return await attempt();
       } catch (error) {

@@ -359,7 +359,9 @@ const typeWhatIf = leadTo(
   10,
   (tab, user) => offersWhatIf(tab, user) && isIn(tab, 'lesson'),
   whatIfOf,
-  async (user) => void (await typeMarker(user)),
+  async (user) => {
+    await typeMarker(user);
+  },
 );
 
 export const testMisconception = leadTo(

@@ -43,7 +43,9 @@ function displayTransition(now: SessionState, before: SessionState): string | un
 
 /** Call it before the page subscribes to the session, so that it sees every state in order. */
 export function watchTransitions(session: Session, taken: Set<string>): void {
-  const take = (name = '') => void (TRANSITIONS.includes(name) && taken.add(name));
+  const take = (name = '') => {
+    if (TRANSITIONS.includes(name)) taken.add(name);
+  };
   session.onRestored(() => take(`place.${session.state.place.kind}: restored`));
   session.store.subscribe((now, before) => {
     take(placeTransition(now, before));

@@ -16,7 +16,9 @@ export function openSession(preset: string): Promise<Session> {
   const engine = localEngine();
   const port: EnginePort = {
     ...engine,
-    post: (command) => void ((command.kind === 'run' && command.untilUs > wantedUs) || engine.post(command)),
+    post: (command) => {
+      if (command.kind !== 'run' || command.untilUs <= wantedUs) engine.post(command);
+    },
   };
   return startSession(preset, port, WaitingSession);
 }

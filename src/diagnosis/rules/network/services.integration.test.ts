@@ -25,7 +25,9 @@ testBreakages([
   },
   {
     name: 'no selector',
-    before: (app) => void delete app.service.spec['selector'],
+    before: (app) => {
+      delete app.service.spec['selector'];
+    },
     names: ({ name }) => [name, 'spec.selector'],
     ...HEALS,
   },

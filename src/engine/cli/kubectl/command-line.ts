@@ -156,7 +156,7 @@ export function parseCommand(
   const reading: Reading = { flags: new Map(), words, command };
   const args: string[] = [];
   let i = 0;
-  for (; i < words.length; ) {
+  for (; i < words.length;) {
     const word = words[i] as string;
     if (word === '--') break;
     const took =

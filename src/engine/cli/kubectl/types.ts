@@ -121,14 +121,7 @@ export interface CommandRequest {
  * timeout passed before the response, or in the middle of a log.
  */
 export type NoAnswer =
-  | 'refused'
-  | 'broken'
-  | 'lost'
-  | 'unreachable'
-  | 'mute'
-  | 'cut-short'
-  | 'deadline'
-  | 'log-deadline';
+  'refused' | 'broken' | 'lost' | 'unreachable' | 'mute' | 'cut-short' | 'deadline' | 'log-deadline';
 
 /** The result of a step that a command waits for. */
 export type Answer = { readonly server?: string } & (

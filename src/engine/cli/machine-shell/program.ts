@@ -100,8 +100,7 @@ export type Step =
   | { readonly do: 'go on'; readonly memory: unknown };
 
 export type Answer =
-  | ReceivedMessage
-  | { readonly kind: 'known'; readonly atUs: number; readonly value: unknown };
+  ReceivedMessage | { readonly kind: 'known'; readonly atUs: number; readonly value: unknown };
 
 /** A part of a program that gives something back. */
 export type Subroutine<T> = Generator<Step, T, Answer | undefined>;

@@ -24,8 +24,7 @@ const INVALID = 'invalid bearer token';
 const INVALIDATED = 'service account token has been invalidated';
 
 export type TokenAuthentication =
-  | { readonly user: User; readonly audiences: readonly string[] }
-  | { readonly error: string };
+  { readonly user: User; readonly audiences: readonly string[] } | { readonly error: string };
 
 export const nowInSeconds = (world: StageWorld): number =>
   world.epochSeconds + Math.floor(world.nowUs / 1_000_000);

@@ -268,7 +268,7 @@ describe('kube-scheduler', () => {
   it('can reach every state of its charts', () => {
     for (const { picture } of [schedulingCycleChart, bindingCycleChart]) {
       const reached = new Set([picture.initial]);
-      for (let size = 0; size !== reached.size; ) {
+      for (let size = 0; size !== reached.size;) {
         size = reached.size;
         for (const { from, to } of picture.transitions) if (reached.has(from)) reached.add(to);
       }

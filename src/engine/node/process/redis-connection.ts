@@ -19,7 +19,7 @@ function commandsOf(body: unknown): readonly (readonly string[])[] {
   const lines = typeof body === 'string' ? body.split(/\r?\n/) : [];
   if (lines[0]?.startsWith('*')) {
     const commands: string[][] = [];
-    for (let at = 0; lines[at]?.startsWith('*'); ) {
+    for (let at = 0; lines[at]?.startsWith('*');) {
       const end = at + 1 + 2 * Math.max(0, Number(lines[at]?.slice(1)) || 0);
       commands.push(lines.slice(at + 1, end).filter((_, i) => i % 2 === 1));
       at = end;

@@ -85,7 +85,7 @@ export function writeLog(
       context.stir(kubelet, `${RELIST_TIMERS.skipped}/${id}`, `${podUid}/${name}`);
   }
   // One trace event for lines of one stream that are written together.
-  for (let i = 0; i < fresh.length; ) {
+  for (let i = 0; i < fresh.length;) {
     const { stream } = fresh[i] as CriLogLine;
     const from = i;
     while (fresh[i]?.stream === stream) i += 1;

@@ -11,7 +11,7 @@ const newest = (log: LogFiles) => log.files.at(-1) as LogFiles['files'][number];
 /** A file from an offset on, read in pieces of a few bytes. */
 function readAll(log: LogFiles, inode: number, maxInBytes: number, from = 0): string {
   let text = '';
-  for (let offset = from; ; ) {
+  for (let offset = from; ;) {
     const read = readLines(log, inode, offset, maxInBytes, () => EPOCH);
     if (read === undefined) throw new Error(`no file ${inode}`);
     text += read.text;

@@ -240,7 +240,7 @@ export const imageFileSchema: Schema<Registry> = convert(
 /** Aliases can make a small file describe a huge value. It stops counting at the limit. */
 function isTooLarge(root: unknown): boolean {
   const pending = [root];
-  for (let size = 0; size <= LIMITS.imageFileInBytes; ) {
+  for (let size = 0; size <= LIMITS.imageFileInBytes;) {
     if (pending.length === 0) return false;
     const value = pending.pop();
     size += typeof value === 'string' ? Math.max(1, value.length) : 1;

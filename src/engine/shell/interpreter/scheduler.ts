@@ -78,7 +78,7 @@ function forgetEnded(machine: Machine): void {
 }
 
 function runAll(machine: Machine): void {
-  for (let hasProgressed = true; hasProgressed; ) {
+  for (let hasProgressed = true; hasProgressed;) {
     hasProgressed = false;
     for (const process of machine.processes.slice()) {
       if (!runSlice(process)) continue;

@@ -14,14 +14,7 @@ import { versionsOf } from './runtime-versions.ts';
 import type { NodeSpec, RuntimeChain, Topology } from '../topology.ts';
 
 type ChainComponent =
-  | 'dockershim'
-  | 'cri-dockerd'
-  | 'dockerd'
-  | 'containerd'
-  | 'shim'
-  | 'cri-o'
-  | 'conmon'
-  | 'runc';
+  'dockershim' | 'cri-dockerd' | 'dockerd' | 'containerd' | 'shim' | 'cri-o' | 'conmon' | 'runc';
 
 const at = (station: ChainComponent, { name }: NodeSpec): PartId => `${station}/${name}`;
 

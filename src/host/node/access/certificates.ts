@@ -1,7 +1,7 @@
 /** Creates the endpoint's TLS certificates. They are new at every start, and no private key is written to disk. */
 // @peculiar/x509 needs this polyfill to be loaded first.
 import 'reflect-metadata';
-import { KeyObject, webcrypto } from 'node:crypto';
+import { KeyObject } from 'node:crypto';
 import * as x509 from '@peculiar/x509';
 
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
@@ -16,7 +16,7 @@ export interface ServerCertificates {
 
 /** Returns a new CA and a server certificate for 127.0.0.1 and the given DNS names. */
 export async function createCertificates(dnsNames: readonly string[]): Promise<ServerCertificates> {
-  const newKeys = () => webcrypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify']);
+  const newKeys = () => crypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify']);
   const [authorityKeys, serverKeys] = await Promise.all([newKeys(), newKeys()]);
   const common = {
     notBefore: new Date(Date.now() - DAY_IN_MS),

@@ -32,7 +32,7 @@ function readVarint(bytes: Uint8Array, at: number): Varint {
 /** A list of numbers written as one field. */
 export function readPacked(bytes: Uint8Array): bigint[] {
   const out: bigint[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const { value, next } = readVarint(bytes, at);
     out.push(value);
     at = next;
@@ -43,7 +43,7 @@ export function readPacked(bytes: Uint8Array): bigint[] {
 /** Takes a message apart without knowing its type. Groups are refused: no message of Kubernetes has one. */
 export function readWire(bytes: Uint8Array): WireFields {
   const fields = new Map<number, WireValue[]>();
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const tag = readVarint(bytes, at);
     const number = Number(tag.value >> 3n);
     const type = Number(tag.value & 7n);

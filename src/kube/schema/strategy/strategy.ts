@@ -24,13 +24,7 @@ import { statefulSetStrategy } from './stateful-set.ts';
  * first change, `once` stays 1.
  */
 type GenerationRule =
-  | 'spec'
-  | 'specOrAnnotations'
-  | 'content'
-  | 'contentOrLabels'
-  | 'specLater'
-  | 'once'
-  | 'none';
+  'spec' | 'specOrAnnotations' | 'content' | 'contentOrLabels' | 'specLater' | 'once' | 'none';
 
 interface Rules {
   readonly generation: GenerationRule;

@@ -202,7 +202,7 @@ function requestStepsOf(trace: TraceWindow, first: HopEvent, nowUs: number): rea
 export const requestStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   const nodeOf = (id: string) => podAt(trace, id, nowUs)?.spec.nodeName ?? lastSegmentOf(id);
   const candidates: (readonly Step[])[] = [];
-  for (let us = beginUs; candidates.length < CANDIDATES_MAX && us > lastFaultUsOf(trace, nowUs); ) {
+  for (let us = beginUs; candidates.length < CANDIDATES_MAX && us > lastFaultUsOf(trace, nowUs);) {
     const first = lastHop(trace.traffic, us, 60, ({ from, role }) => from === CLIENTS && role === 'request');
     if (first === undefined || first.atUs < lastFaultUsOf(trace, nowUs)) break;
     const steps = requestStepsOf(trace, first, nowUs);

@@ -8,7 +8,7 @@ import { PURPOSES } from '../../pictures/map/look.ts';
 import { code, inkOf, surface, tint, word } from '../../shapes/basics.ts';
 import { CARD, type TourPod } from './parts.ts';
 
-export const { colour: LOG_COLOUR } = PURPOSES.logs;
+export const LOG_COLOUR = PURPOSES.logs.colour;
 
 export const FILEBEAT = { name: 'Filebeat', symbol: 'file', purpose: 'logs' } as const;
 export const LOGSTASH = { name: 'Logstash', symbol: 'filter', purpose: 'logs' } as const;

@@ -1,7 +1,7 @@
 /** The whole cluster in small, while part of it is out of sight. A click or a drag in it pans. */
-import { type ReactFlowState, useReactFlow, useStore } from '@xyflow/react';
+import { type ViewportStore, useReactFlow, useViewportStore } from '@xyflow/react';
 import { type PointerEvent, useMemo } from 'react';
-import { shallow } from 'zustand/shallow';
+import { useShallow } from 'zustand/react/shallow';
 import { visibleRectOf } from '../../diagram/camera.ts';
 import type { PlacedCards } from '../../diagram/card-offsets.ts';
 import { bottomOf, inflate, type Rect, rightOf } from '../../diagram/geometry.ts';
@@ -12,10 +12,10 @@ const SIZE_MAX = { width: 180, height: 120 } as const;
 /** So much may be cut off without a minimap, in pixels of the screen. */
 const SLACK = 24;
 
-const visibleIn = ({ transform: [x, y, zoom], width, height }: ReactFlowState): Rect =>
+const visibleIn = ({ transform: [x, y, zoom], width, height }: ViewportStore): Rect =>
   visibleRectOf({ x, y, zoom }, { width, height });
 
-function isCutOff(extent: Rect, flow: ReactFlowState): boolean {
+function isCutOff(extent: Rect, flow: ViewportStore): boolean {
   const visible = inflate(visibleIn(flow), SLACK / flow.transform[2]);
   return (
     extent.x < visible.x ||
@@ -27,14 +27,14 @@ function isCutOff(extent: Rect, flow: ReactFlowState): boolean {
 
 /** The only part that renders while the camera moves. */
 function VisibleArea() {
-  const visible = useStore(visibleIn, shallow);
+  const visible = useViewportStore(useShallow(visibleIn));
   return <rect {...visible} className={css.visible} />;
 }
 
 export function Minimap({ layout, extent }: { readonly layout: PlacedCards; readonly extent: Rect }) {
   const t = useText();
   const flow = useReactFlow();
-  const isShown = useStore((state) => isCutOff(extent, state));
+  const isShown = useViewportStore((state) => isCutOff(extent, state));
   const cards = useMemo(
     () => [...layout.cards].map(([id, box]) => <rect key={id} {...box} rx={18} className={css.card} />),
     [layout],

@@ -50,15 +50,7 @@ export const bounded = (boxes: readonly Child[], max: number, scale: Scale, t: T
 ];
 
 type Kind =
-  | 'containers'
-  | 'files'
-  | 'images'
-  | 'mounts'
-  | 'nodes'
-  | 'settings'
-  | 'tags'
-  | 'values'
-  | 'volumes';
+  'containers' | 'files' | 'images' | 'mounts' | 'nodes' | 'settings' | 'tags' | 'values' | 'volumes';
 
 export function moreBox(kind: Kind, rest: Rest, { label, gap }: Scale, t: Translate): Child {
   const { n, evidence } = countOf(rest);

@@ -58,12 +58,7 @@ export const deleteGesture = (object: KubeObject): Gesture =>
   commandGesture(`kubectl delete ${targetOf(object)}`);
 
 export type AppAction =
-  | 'newVersion'
-  | 'brokenVersion'
-  | 'rollBack'
-  | 'expose'
-  | 'sendTraffic'
-  | 'stopTraffic';
+  'newVersion' | 'brokenVersion' | 'rollBack' | 'expose' | 'sendTraffic' | 'stopTraffic';
 type AppGestures = Partial<Record<AppAction, Gesture | undefined>>;
 
 function trafficGestures(trace: TraceWindow, us: number, service: string, t: Translate): AppGestures {

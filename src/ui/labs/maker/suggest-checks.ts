@@ -17,15 +17,7 @@ export interface SuggestedCheck {
 }
 
 type Kind =
-  | 'ready'
-  | 'recovers'
-  | 'endpoints'
-  | 'bound'
-  | 'probe'
-  | 'unchanged'
-  | 'exists'
-  | 'gone'
-  | 'field';
+  'ready' | 'recovers' | 'endpoints' | 'bound' | 'probe' | 'unchanged' | 'exists' | 'gone' | 'field';
 
 const WORKLOADS = ['Deployment', 'StatefulSet', 'DaemonSet'];
 const PROTECTIONS = ['NetworkPolicy', 'ResourceQuota', 'LimitRange', 'PodDisruptionBudget'];

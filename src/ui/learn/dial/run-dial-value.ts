@@ -20,7 +20,7 @@ export async function runDialValue(
   const run = new SideRun(engine);
   const finish = async (terminal: string) => {
     const latest = () => commandsIn(run.trace.logsOf(terminal, run.us)).at(-1);
-    for (const untilUs = run.us + COMMAND_MAX_IN_US; run.us < untilUs; ) {
+    for (const untilUs = run.us + COMMAND_MAX_IN_US; run.us < untilUs;) {
       await run.wait(POLL_IN_US);
       if (latest()?.exit) break;
     }

@@ -27,7 +27,7 @@ function fill(
   if (nextOf(store.getState()) === undefined) return () => undefined;
   const engine = connect();
   const runAll = async () => {
-    for (let i; (i = nextOf(store.getState())) !== undefined; ) {
+    for (let i; (i = nextOf(store.getState())) !== undefined;) {
       const index = i;
       const result = await runDialValue(engine, dial, world, dial.values[index] ?? '').catch(
         (error: unknown) => error as Error,

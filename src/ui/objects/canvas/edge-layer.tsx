@@ -1,5 +1,5 @@
 /** The edges. They are not React Flow edges, which know only their two handles and would cross cards. */
-import { useStore, ViewportPortal } from '@xyflow/react';
+import { useViewportStore, ViewportPortal } from '@xyflow/react';
 import { memo } from 'react';
 import type { Relation } from '../../../kube/relations/relation.ts';
 import { ChartLabel } from '../../diagram/svg-text.tsx';
@@ -117,8 +117,8 @@ const Edge = memo(
 const TONES: readonly Tone[] = ['plain', 'lit', 'broken'];
 
 export function EdgeLayer({ scene, lit }: { readonly scene: Scene; readonly lit: ReadonlySet<string> }) {
-  const top = useStore(({ transform: [, y, zoom] }) => Math.floor(-y / zoom / BAND) * BAND);
-  const bottom = useStore(
+  const top = useViewportStore(({ transform: [, y, zoom] }) => Math.floor(-y / zoom / BAND) * BAND);
+  const bottom = useViewportStore(
     ({ transform: [, y, zoom], height }) => Math.ceil((height - y) / zoom / BAND) * BAND,
   );
   const labelled = new Set<string>();

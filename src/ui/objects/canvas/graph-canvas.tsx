@@ -1,4 +1,4 @@
-import { type NodeTypes, useStore } from '@xyflow/react';
+import { type NodeTypes, useViewportStore } from '@xyflow/react';
 import { type MouseEvent, useMemo, useState } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
@@ -44,7 +44,7 @@ export function GraphCanvas({
   const session = useSession();
   const colours = useAppColours();
   const { layout } = scene;
-  const zoom = useStore(({ transform }) => transform[2]);
+  const zoom = useViewportStore(({ transform }) => transform[2]);
   const width = room.width / zoom;
   const [focused, setFocused] = useState<string | null>(null);
 

@@ -1,4 +1,4 @@
-import { useStore } from '@xyflow/react';
+import { useViewportStore } from '@xyflow/react';
 import type { PointerEvent } from 'react';
 import type { Point } from '../../diagram/geometry.ts';
 import { MARGIN } from '../layout/layout.ts';
@@ -15,8 +15,8 @@ interface ScrollbarProps {
 export function Scrollbar({ axis, layout, scrollTo }: ScrollbarProps) {
   const isX = axis === 'x';
   const total = isX ? layout.width : layout.height;
-  const start = useStore(({ transform }) => -transform[isX ? 0 : 1] / transform[2]);
-  const length = useStore(({ width, height, transform }) => (isX ? width : height) / transform[2]);
+  const start = useViewportStore(({ transform }) => -transform[isX ? 0 : 1] / transform[2]);
+  const length = useViewportStore(({ width, height, transform }) => (isX ? width : height) / transform[2]);
   // The margin of the graph may be cut off.
   if (length === 0 || length >= total - (isX ? MARGIN : 8)) return null;
   const drag = (event: PointerEvent<HTMLElement>) => {

@@ -1,4 +1,4 @@
-import { useReactFlow, useStoreApi } from '@xyflow/react';
+import { useReactFlow, useReactFlowStoreApi } from '@xyflow/react';
 import { useCallback, useEffect, useEffectEvent } from 'react';
 import { visibleRectOf } from '../../diagram/camera.ts';
 import { clamp, type Point, type Size } from '../../diagram/geometry.ts';
@@ -20,7 +20,7 @@ interface Camera {
 export function useCamera(layout: CardLayout, room: Size, baseZoom: number, isCentred: boolean): Camera {
   const session = useSession();
   const flow = useReactFlow();
-  const store = useStoreApi();
+  const store = useReactFlowStoreApi().viewportStore;
   const viewNow = useCallback(() => {
     const [x, y, zoom] = store.getState().transform;
     return { ...visibleRectOf({ x, y, zoom }, { width: room.width, height: room.height }), zoom };

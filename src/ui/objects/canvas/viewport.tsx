@@ -4,8 +4,8 @@ import {
   type Node,
   type NodeTypes,
   ReactFlow,
-  useStore,
-  useStoreApi,
+  useViewportStore,
+  useReactFlowStoreApi,
 } from '@xyflow/react';
 import {
   type KeyboardEvent,
@@ -73,10 +73,10 @@ export function Viewport({
   children,
 }: ViewportProps) {
   const root = useRef<HTMLDivElement>(null);
-  const flow = useStoreApi();
+  const flow = useReactFlowStoreApi().optionsStore;
   // React Flow takes new nodes only after a paint, when the edges have already moved.
   useLayoutEffect(() => flow.getState().setNodes(nodes), [flow, nodes]);
-  const zoom = useStore(({ transform }) => transform[2]);
+  const zoom = useViewportStore(({ transform }) => transform[2]);
   const width = room.width / zoom;
   const height = room.height / zoom;
   const camera = useCamera(layout, room, baseZoom, isCentred);

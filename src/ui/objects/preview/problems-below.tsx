@@ -1,4 +1,4 @@
-import { useReactFlow, useStore } from '@xyflow/react';
+import { useReactFlow, useViewportStore } from '@xyflow/react';
 import { ArrowDown } from 'lucide-react';
 import type { Size } from '../../diagram/geometry.ts';
 import { useText } from '../../kit/i18n.ts';
@@ -13,7 +13,7 @@ const BAR_HEIGHT = 30;
 export function ProblemsBelow({ picture, room }: { readonly picture: Picture; readonly room: Size }) {
   const t = useText();
   const flow = useReactFlow();
-  const bottom = useStore(({ transform: [, y, zoom] }) => (room.height - y) / zoom);
+  const bottom = useViewportStore(({ transform: [, y, zoom] }) => (room.height - y) / zoom);
   const below = faultsBelow(picture, bottom).length === 0 ? [] : faultsBelow(picture, bottom - BAR_HEIGHT);
   const [next] = below;
   if (next === undefined) return null;

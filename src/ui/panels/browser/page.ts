@@ -18,7 +18,7 @@ const HEAD = /^HTTP\/\S+ ((\d{3})[^\r\n]*)\r?\n((?:[^\r\n]+\r?\n)*)\r?(?:\n|$)/;
 
 /** With -L, curl prints the head of each redirect before the last response. */
 function lastResponseOf(output: string) {
-  for (let rest = output; ; ) {
+  for (let rest = output; ;) {
     const [head = '', status = '', code = '0', headers = ''] = HEAD.exec(rest) ?? [];
     rest = rest.slice(head.length);
     if (code.startsWith('3') && /^location:/im.test(headers) && HEAD.test(rest)) continue;

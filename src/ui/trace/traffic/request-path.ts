@@ -96,7 +96,7 @@ export function requestPathOf(trace: TraceWindow, exchange: EventId): RequestPat
   if (first === undefined) return undefined;
   const stops = [...stopsOf(hops, root, true)];
   const exchanges = [root];
-  for (let messages = hops; exchanges.length < EXCHANGES_MAX; ) {
+  for (let messages = hops; exchanges.length < EXCHANGES_MAX;) {
     const next = askedNext(trace, messages, stops.at(-1)?.part ?? '');
     if (next === undefined) break;
     messages = messagesOf(trace, next);

@@ -10,14 +10,7 @@ export const EMPTY_LINE: InputLine = { text: '', cursor: 0 };
 
 /** What a key does that the line itself cannot do. */
 export type LineCommand =
-  | 'enter'
-  | 'interrupt'
-  | 'complete'
-  | 'older'
-  | 'newer'
-  | 'clear'
-  | 'leave'
-  | 'logout';
+  'enter' | 'interrupt' | 'complete' | 'older' | 'newer' | 'clear' | 'leave' | 'logout';
 
 export type KeyResult =
   /** `above` has the lines that a multi-line paste completed. */

@@ -28,7 +28,7 @@ class Scanner {
 
   readLine(line: string): void {
     this.previous = '';
-    for (let at = 0; at < line.length; ) at = this.readToken(line, at);
+    for (let at = 0; at < line.length;) at = this.readToken(line, at);
     const isQuoted = /['"]/.test(this.awaited.at(-1) ?? '');
     this.continues =
       !isQuoted && (/^(?:\||&&)$/.test(this.previous) || /(?<!\\)(?:\\\\)*\\$/.test(this.previous));

@@ -3,13 +3,7 @@ import type { DnsMessage } from '../../../wires/dns.ts';
 import type { AnswerClass } from './config.ts';
 
 export type MessageKind =
-  | 'answer'
-  | 'name-error'
-  | 'no-data'
-  | 'server-error'
-  | 'delegation'
-  | 'meta'
-  | 'other';
+  'answer' | 'name-error' | 'no-data' | 'server-error' | 'delegation' | 'meta' | 'other';
 
 const NOTIFY = 4;
 const UPDATE = 5;

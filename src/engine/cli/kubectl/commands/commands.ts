@@ -152,7 +152,7 @@ const ONE_STREAM = ['create', 'replace', 'run', 'annotate', 'scale', 'expose'];
 /** `---` between the documents. */
 function* withSeparators(script: Script): Script {
   let step = script.next();
-  for (let printed = 0; !step.done; ) {
+  for (let printed = 0; !step.done;) {
     const todo = step.value;
     if (todo.do !== 'print' || todo.stream !== 'stdout') {
       step = script.next(yield todo);

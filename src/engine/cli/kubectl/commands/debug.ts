@@ -204,7 +204,7 @@ function* debugNode(line: CommandLine, shell: Shell, node: string): Step<Outcome
 
 /** Waits for the container, reporting why it does not start, and attaches to it. */
 function* attachWhenStarted(line: CommandLine, shell: Shell, name: string, container: string): Script {
-  for (let reported = ''; ; ) {
+  for (let reported = ''; ;) {
     const answer = yield* watchUntil(
       { resource: PODS, namespace: namespaceOf(line), name },
       { kind: 'condition', condition: { kind: 'container', name: container, reported }, seen: false },

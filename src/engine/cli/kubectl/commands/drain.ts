@@ -123,7 +123,7 @@ function stepOf(line: CommandLine, eviction: Eviction): Step<Eviction | string |
 function* evictAll(line: CommandLine, pods: readonly Pod[], untilUs: number): Step<readonly string[]> {
   const errors: string[] = [];
   let open: readonly Eviction[] = pods.map((pod) => ({ pod, phase: 'asking', dueUs: 0 }));
-  for (let nowUs = 0; open.length > 0; ) {
+  for (let nowUs = 0; open.length > 0;) {
     const next: Eviction[] = [];
     for (const eviction of open) {
       const result = eviction.dueUs > nowUs ? eviction : yield* stepOf(line, eviction);

@@ -64,7 +64,7 @@ function* drive(
     formatOf(run);
     checkReleaseFlags(run);
     const script = command.run(run);
-    for (let step = script.next(); !step.done; ) {
+    for (let step = script.next(); !step.done;) {
       yield* printNotice(unprinted.splice(0).join('\n'));
       if ('ask' in step.value && server === undefined)
         throw new HelmError(

@@ -7,7 +7,7 @@ test('a replay with the same answers does no work again, and one with other answ
   let starts = 0;
   function* program(): Script {
     starts += 1;
-    for (let sum = 0; ; ) sum += (yield { do: 'sleep', inUs: sum })?.atUs ?? 0;
+    for (let sum = 0; ;) sum += (yield { do: 'sleep', inUs: sum })?.atUs ?? 0;
   }
   const replay = (...answers: readonly Answer[]) => {
     const script = resumable(shell, program);

@@ -56,7 +56,7 @@ function observe(memory: PodGcMemory, change: Change): Observed<PodGcMemory> {
 /** Nodes that Pods are bound to, each once. */
 function nodesWithPods(pods: PodsOnNodes): readonly string[] {
   const nodes: string[] = [];
-  for (let [next] = pods.range('', undefined, 1); next !== undefined; ) {
+  for (let [next] = pods.range('', undefined, 1); next !== undefined;) {
     const node = next[0].slice(0, next[0].indexOf(' '));
     nodes.push(node);
     // `!` comes right behind the space: the first entry of another node.

@@ -150,8 +150,7 @@ function take(reading: Reading, set: RuleSet, text: string): RuleSet {
 }
 
 export type Restored =
-  | { readonly ok: true; readonly set: RuleSet }
-  | { readonly ok: false; readonly message: string };
+  { readonly ok: true; readonly set: RuleSet } | { readonly ok: false; readonly message: string };
 
 /** The lines take effect together, or none of them does. */
 export function restore(set: RuleSet, lines: readonly string[]): Restored {

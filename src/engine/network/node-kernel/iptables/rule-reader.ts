@@ -194,7 +194,7 @@ function withProtocol(given: GivenOption): GivenOption {
 function draftOf(words: readonly string[]): Draft {
   const draft: Draft = { general: new Map(), matches: [], target: null, jump: null };
   let isInverted = false;
-  for (let at = 0; at < words.length; ) {
+  for (let at = 0; at < words.length;) {
     if (words[at] === '!') {
       if (isInverted) misuse('multiple consecutive ! not allowed');
       isInverted = true;

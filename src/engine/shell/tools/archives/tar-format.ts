@@ -75,7 +75,7 @@ const numberAt = (header: string, from: number, length: number) =>
 
 /** A pax header is a list of `LENGTH key=value\n`. */
 function readPax(body: string, into: Map<string, string>): void {
-  for (let at = 0; at < body.length; ) {
+  for (let at = 0; at < body.length;) {
     const length = Number.parseInt(body.slice(at, at + 12), 10);
     const [, key, value = ''] = /^\d+ ([^=]+)=([^]*)\n$/.exec(body.slice(at, at + length)) ?? [];
     if (key === undefined) throw new ToolError('Malformed extended header');

@@ -188,7 +188,7 @@ const OPTIONS = {
 export const jq: Tool = (context) => {
   const args = [...context.args];
   const triples: string[][] = [];
-  for (let at = 0; at < args.length && args[at] !== '--'; ) {
+  for (let at = 0; at < args.length && args[at] !== '--';) {
     if (NAMED_ARGUMENTS.includes(args[at] as string)) triples.push(args.splice(at, 3));
     else at += 1;
   }

@@ -8,7 +8,7 @@ const ESCAPE_BASE = 0xdc00;
 
 export function byteStringOf(bytes: ArrayLike<number>): string {
   let text = '';
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const codes: number[] = [];
     while (at < bytes.length && codes.length < CODES_PER_CALL) codes.push(bytes[at++] as number);
     text += String.fromCharCode(...codes);

@@ -26,13 +26,7 @@ export interface BackendShare extends Omit<IngressBackend, 'addresses'> {
 }
 
 export type Verdict =
-  | 'proxied'
-  | 'no-host'
-  | 'no-path'
-  | 'no-endpoints'
-  | 'redirect'
-  | 'upstream-error'
-  | 'rejected';
+  'proxied' | 'no-host' | 'no-path' | 'no-endpoints' | 'redirect' | 'upstream-error' | 'rejected';
 
 export interface Routing {
   readonly rules: readonly IngressRule[];

@@ -39,7 +39,7 @@ async function play(engine: Pick<EnginePort, 'post' | 'onUpdate'>, run: Run): Pr
     });
   const { seed, preset, commands } = run;
   await send({ kind: 'start', record: { version: 2, seed, preset, steps: [] }, untilUs: BOOT_UNTIL_US });
-  for (const orders = ordersOf(trace, run); ; ) {
+  for (const orders = ordersOf(trace, run); ;) {
     const { done, value } = orders.next();
     if (done) return actionSubject({ trace, roster }, value, commands.at(-1) ?? '', 0, translatorFor('en'));
     const { atUs, action, untilUs } = value;

@@ -15,13 +15,7 @@ import { selectionOfSubject } from '../../../widgets/diagnosis/open-diagnosis.ts
 import { changeBetween, type ObjectChange } from '../../../widgets/manifest/object-changes.ts';
 
 export type FixOutcome =
-  | 'fixed'
-  | 'unchanged'
-  | 'otherProblem'
-  | 'notReady'
-  | 'commandFailed'
-  | 'noBranch'
-  | 'kept';
+  'fixed' | 'unchanged' | 'otherProblem' | 'notReady' | 'commandFailed' | 'noBranch' | 'kept';
 
 /** What keeping a trial would repeat, including the fixes of the trials that it builds on. */
 interface FixesToKeep {

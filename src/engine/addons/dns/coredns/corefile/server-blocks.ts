@@ -87,7 +87,7 @@ class BlockReader extends TokenReader {
     const opening: string = this.value;
     if (opening !== '{') throw this.syntaxError('{');
     const tokens: Token[] = [];
-    for (let depth = 1; ; ) {
+    for (let depth = 1; ;) {
       if (!this.next()) throw this.syntaxError('}');
       if (this.value === '{') depth += 1;
       if (this.value === '}') depth -= 1;

@@ -21,7 +21,7 @@ export const BLANK_QUERY: DnsMessage = queryOf(
 /** The name at `at` and where it ends; undefined when it is cut off, too long, or points in circles. */
 function readName(bytes: readonly number[], at: number): readonly [string, number] | undefined {
   const labels: string[] = [];
-  for (let next = at; ; ) {
+  for (let next = at; ;) {
     const length = bytes[next];
     // Pointers can only lead back into the same name here: there is nothing else.
     if (length === undefined || length > 63) return undefined;

@@ -27,7 +27,7 @@ function quotedAt(text: string, at: number): { readonly token: Token; readonly e
 
 function tokensIn(text: string): readonly Token[] {
   const tokens: Token[] = [];
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const sign = SIGNS.find((one) => text.startsWith(one, at));
     if (/\s/.test(text[at] as string)) at += 1;
     else if (text[at] === '"') {

@@ -83,8 +83,7 @@ export interface QueryError {
 }
 
 export type QueryResult =
-  | QueryError
-  | (QueryData & { readonly warnings: readonly string[]; readonly infos: readonly string[] });
+  QueryError | (QueryData & { readonly warnings: readonly string[]; readonly infos: readonly string[] });
 
 const LOOKBACK_IN_MS = 300_000;
 const SUBQUERY_STEP_IN_MS = 60_000;

@@ -32,8 +32,7 @@ export interface ParseOptions {
 }
 
 export type ParseResult =
-  | { readonly expr: Expression }
-  | { readonly problems: readonly [ParseProblem, ...ParseProblem[]] };
+  { readonly expr: Expression } | { readonly problems: readonly [ParseProblem, ...ParseProblem[]] };
 
 /** A word does not fit. Caught by the innermost construct that can say so. */
 class Misfit extends Error {}

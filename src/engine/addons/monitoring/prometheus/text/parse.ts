@@ -8,14 +8,7 @@ import { fromByteText, hasForeignBytes, toByteText } from './bytes.ts';
 import { CLASSIC, OPEN_METRICS, Scanner, type TokenKind } from './tokens.ts';
 
 export type MetricType =
-  | 'counter'
-  | 'gauge'
-  | 'histogram'
-  | 'summary'
-  | 'gaugehistogram'
-  | 'info'
-  | 'stateset'
-  | 'unknown';
+  'counter' | 'gauge' | 'histogram' | 'summary' | 'gaugehistogram' | 'info' | 'stateset' | 'unknown';
 
 /** Names and values as they came: a name may come twice, which is for the reader to refuse. The metric's name is `__name__`. */
 export type LabelPairs = readonly (readonly [name: string, value: string])[];

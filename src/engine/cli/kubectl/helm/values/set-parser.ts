@@ -65,7 +65,9 @@ class SetParser {
     if (stop === '' && key === '') return;
     if (stop === '' || stop === ',')
       throw new HelmError(`key ${quote(key)} has no value${stop === ',' ? ' (cannot end with ,)' : ''}`);
-    const set = (value: GoValue) => void (key === '' || setOwnValue(map, key, value));
+    const set = (value: GoValue) => {
+      if (key !== '') setOwnValue(map, key, value);
+    };
     if (stop === '=') return set(this.value());
     const old = Object.hasOwn(map, key) ? ownValue(map, key) : stop === '[' ? [] : {};
     if (stop === '[') return set(this.item(old, depth));
@@ -113,7 +115,7 @@ class SetParser {
     if (this.text[this.at] !== '{') return syntax(this.until(',')[0]);
     this.at += 1;
     const list: GoValue[] = [];
-    for (let stop = ','; stop === ','; ) {
+    for (let stop = ','; stop === ',';) {
       const [item, next] = this.until(',}');
       if (next === '') throw new HelmError("list must terminate with '}'");
       list.push(syntax(item));

@@ -11,7 +11,6 @@ import { type NodeFacts, proxierSettings } from '../../proxier.ts';
 import { type IpvsModeRequest, ipvsProxier, type IpvsState } from '../proxier.ts';
 
 export class Machine {
-  private readonly family: IpFamily;
   private readonly nodeName: string;
   private objects: readonly KubeObject[] = [];
   private tracker: ChangeTracker;
@@ -24,7 +23,6 @@ export class Machine {
   asked: readonly IpvsModeRequest[] = [];
 
   constructor(family: IpFamily, configuration: KubeProxyConfiguration, node: NodeFacts) {
-    this.family = family;
     this.nodeName = node.nodeName;
     this.tracker = createTracker(family);
     const config = readConfiguration({ ...configuration, mode: 'ipvs' });

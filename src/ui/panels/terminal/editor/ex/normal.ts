@@ -166,7 +166,7 @@ const SHORTHANDS: Readonly<Record<string, string>> = { x: 'dl', D: 'd$', C: 'c$'
 
 function parse(typed: string): readonly (readonly [keys: string, count: number])[] {
   const commands: [string, number][] = [];
-  for (let rest = typed; rest !== ''; ) {
+  for (let rest = typed; rest !== '';) {
     const [all = '', count, found = ''] = COMMAND.exec(rest) ?? [];
     const keys = found.replace(/^[xDCS]/, (key) => SHORTHANDS[key] ?? key);
     rest = rest.slice(all.length);

@@ -14,8 +14,7 @@ export interface Range {
 
 /** What a command asks of the editor, apart from changing the text. */
 export type Effect =
-  | { readonly kind: 'yank' | 'delete'; readonly register: string; readonly text: string }
-  | FileEffect;
+  { readonly kind: 'yank' | 'delete'; readonly register: string; readonly text: string } | FileEffect;
 
 export type FileEffect =
   | {

@@ -152,7 +152,7 @@ function run({ state, input, range }: Call, text: string, replacement: string): 
     matches: 0,
     isStopped: false,
   };
-  for (let next: [number, number?] = [first]; next[0] <= job.last && !job.isStopped; )
+  for (let next: [number, number?] = [first]; next[0] <= job.last && !job.isStopped;)
     next = substituteIn(state, job, ...next);
   if (job.matches === 0 && !has('e') && !state.pending)
     throw new VimError(`E486: Pattern not found: ${text}`);
