@@ -10,11 +10,8 @@ import { COMPRESSION } from './compression.ts';
 import { EngineWorker } from './engine-worker.ts';
 import { createUser } from './input.ts';
 import { installLayout, type Screen } from './layout.ts';
-import { makeStylesLazy } from './lazy-style.ts';
 import type { Profile } from './profile.ts';
 import { runPageScript } from './script.ts';
-
-makeStylesLazy();
 
 const HTML = readFileSync(new URL('../../../index.html', import.meta.url), 'utf8').replace(
   /<style>.*<\/style>/s,
@@ -51,7 +48,7 @@ export class PageLoad {
     virtualConsole.on('error', (...parts: unknown[]) => this.#report(format(...parts)));
     virtualConsole.on('jsdomError', (error: Error) => {
       if (error.message.startsWith('Not implemented: navigation')) this.wantsReload = true;
-      else this.#report(Reflect.get(error, 'detail') ?? error);
+      else this.#report(error.cause ?? error);
     });
     this.window = new JSDOM(HTML, { url, virtualConsole, pretendToBeVisual: true }).window;
     this.#installPlatform();
