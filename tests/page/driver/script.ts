@@ -62,8 +62,10 @@ type RunScript = (window: DOMWindow, loadChunk: (variable: string) => Promise<vo
 /** The window's globals become parameters: that is faster than a VM context, and shares `Array` with the test. */
 function compile(window: DOMWindow): RunScript {
   const filename = buildIfStale();
+  // Descriptors, because reading Node's own `localStorage` prints a warning.
+  const nodeGlobals = Object.getOwnPropertyDescriptors(globalThis);
   const own = Object.getOwnPropertyNames(window).filter(
-    (name) => /^[a-z]\w*$/i.test(name) && window[name] !== Reflect.get(globalThis, name),
+    (name) => /^[a-z]\w*$/i.test(name) && window[name] !== nodeGlobals[name]?.value,
   );
   const names = [...new Set([...own, ...NODE_GLOBALS, 'addEventListener', 'removeEventListener'])];
   const script = withChunks(withSharedFiberClass(readFileSync(filename, 'utf8')));

@@ -33,7 +33,9 @@ async function settle(user: User): Promise<void> {
   const { page, trouble } = user;
   await page.until(() => {
     const { place, status } = screenOf(user);
-    if (!trouble.isStalling) expect(status, `${SCREENS}: ${place} does not finish`).toMatch(/ready|failed/);
+    // A lab must read its saved run first, or it would start again over the student's work.
+    const isHeldUp = trouble.isStalling || (place === 'lab' && user.model.isStorageSlow);
+    if (!isHeldUp) expect(status, `${SCREENS}: ${place} does not finish`).toMatch(/ready|failed/);
   }, LOAD_MAX_IN_MS);
   // What the engine was given before it slowed down still runs.
   if (screenOf(user).status === 'loading') await page.wait(FRAME_IN_MS);
