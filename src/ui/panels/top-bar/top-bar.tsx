@@ -190,7 +190,7 @@ export function LanguageMenu() {
         look="quiet"
         icon={Languages}
         className={css.language}
-        aria-label={`${t('shell.language')}: ${t(`shell.language.${t.locale}`)}`}
+        aria-label={`${t('shell.language')}: ${t('shell.language.short')}`}
       >
         {t('shell.language.short')}
       </Button>
