@@ -253,7 +253,10 @@ test('after a reload, a branch resumes at the time that it had reached', async (
   await waitForLab(page);
   await button(page, /^Branch: /).click();
   await expect(page.getByRole('menu').getByRole('separator')).toHaveCount(1);
-  await page.getByRole('menu').getByText('main').click();
+  await page
+    .getByRole('menu')
+    .getByText(/^main$/)
+    .click();
   await page.eventually(() => commandsOf(page)).toEqual(['echo from-the-editor > answer']);
   expect(playedToUs()).toBeGreaterThanOrEqual(reachedUs);
 });
