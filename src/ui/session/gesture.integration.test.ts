@@ -43,3 +43,17 @@ test('gestures start their chapters, and leave a busy terminal alone', async () 
   await page.wait(1, 500);
   expect(session.trace.objectAt('pods/default/mail', session.playhead.us)).toBeDefined();
 });
+
+test('a gesture that waits for its turn does not run on the cluster that a reset brings', async () => {
+  const page = await TimedSession.open();
+  const { session } = page;
+  session.set({ isMainSession: true, place: { kind: 'playground' } });
+  await page.type('kubectl get pods');
+  const gesture = runGesture(session, {
+    action: { kind: 'add-machine', machine: 'node-4' },
+    trigger: 'click',
+  });
+  await Promise.all([session.reset(), gesture]);
+  await page.wait(1, 500);
+  expect(session.state.branches.map(({ journal }) => journal.length)).toEqual([1, 0]);
+});

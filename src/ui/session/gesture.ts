@@ -38,8 +38,11 @@ export const isGestureAt = (session: Session, us: number): boolean => instants.g
 /** Resolves when the action has started and, in slow motion, its chapter too. */
 export function runGesture(session: Session, gesture: Gesture): Promise<void> {
   session.set({ preview: null });
-  const signal = session.placeSignal;
-  const start = () => run(session, withNamespace(session, gesture), signal);
+  const { placeSignal, branchChanges } = session;
+  const start = async () => {
+    if (session.branchChanges === branchChanges)
+      await run(session, withNamespace(session, gesture), placeSignal);
+  };
   const done = (pending.get(session) ?? Promise.resolve()).then(start, start);
   pending.set(session, done);
   return done;

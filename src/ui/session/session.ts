@@ -68,6 +68,8 @@ export class Session {
   readonly clusters = new Clusters();
   readonly playhead: Playhead;
   readonly positions: BranchPositions;
+  /** Counts requests to reset or to switch the branch. Input that is held outside the gate is stale after one. */
+  branchChanges = 0;
   readonly player: Player;
   readonly draftScope: string | undefined;
   readonly connectAnother: SessionOptions['port']['connectAnother'];
@@ -490,6 +492,7 @@ export class Session {
   /** Starts a fresh cluster on a new branch. The other branches stay, and undo leads back. */
   begin(name?: string): Promise<void> {
     if (this.#refuses('reset')) return Promise.resolve();
+    this.branchChanges += 1;
     return this.whenCurrent({ kind: 'begin' }, () => this.#history.begin(name));
   }
 
@@ -506,6 +509,7 @@ export class Session {
 
   /** With `keepsPosition`, a later switch back returns to the playhead's instant on the branch that is left. */
   switchBranch(branch: string, { keepsPosition = false } = {}): void {
+    this.branchChanges += 1;
     void this.whenCurrent({ kind: 'switch-branch', branch }, (step) =>
       this.#history.switchBranch(step.branch, keepsPosition),
     );
