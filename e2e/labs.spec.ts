@@ -176,6 +176,7 @@ test.describe('on a tablet', () => {
     await page.setViewportSize({ width: 1024, height: 768 });
     await typeLine(page, 'kubectl get pods');
     await expect(button(page, 'Replay: kubectl get pods')).toBeVisible();
+    await button(page, 'Pause').tap();
     await page.evaluate(() => window.__orreryLabs?.getState().session?.playhead.home());
     await typeLine(page, 'kubectl get nodes');
     await expect(button(page, /^Branch: /)).toBeVisible();
