@@ -15,13 +15,16 @@ async function copy(text) {
 for (const button of document.querySelectorAll('.copy')) {
   const label = button.querySelector('span');
   const { textContent } = label;
+  const name = button.getAttribute('aria-label');
   button.hidden = false;
   button.addEventListener('click', async () => {
     await copy(button.parentElement.querySelector('.source').textContent);
     label.textContent = button.dataset.done;
+    button.removeAttribute('aria-label');
     button.classList.add('done');
     setTimeout(() => {
       label.textContent = textContent;
+      button.setAttribute('aria-label', name);
       button.classList.remove('done');
     }, 1500);
   });
