@@ -68,7 +68,6 @@ testBreakages([
     after: inject([{ kind: 'power-off', machine: 'node-2' }]),
     waitInSeconds: 400,
     names: () => ['node-2', 'powered off'],
-    omits: ['power-off'],
     healsInSeconds: 60,
   },
   {
