@@ -91,7 +91,7 @@ test('lesson 12 leads to the final task, which Learn records and the Playground 
   await expect(page.locator('[data-verdict]')).toHaveText('Passed95 of 100 points');
   const log = page.getByRole('region', { name: 'Debrief' }).locator('details ol');
   await expect(log).toContainText(
-    /^\d+:\d+docker build.*uploadRan\d+:\d+kubectl apply -f site\/app.yamlCompleted a step.*Showed the cause/,
+    /^\d+:\d+docker build.*Save filesRan\d+:\d+kubectl apply -f site\/app.yamlCompleted a step.*Showed the cause/,
   );
   expect(untranslatedCodes(page).filter((code) => code !== 'site.conf')).toEqual([]);
 

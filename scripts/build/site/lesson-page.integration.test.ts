@@ -78,7 +78,9 @@ describe('a built-in lesson', () => {
       // These label the presenter's progress bar and a button.
       id.endsWith('.name') || id === 'ship-it'
         ? []
-        : [what, why].filter((text) => !shown.includes(text.replaceAll('`', ''))),
+        : [what, why].filter(
+            (text) => !shown.includes(text.replaceAll('`', '').replace('{image}', 'nginx:1.28')),
+          ),
     );
     expect(missing).toEqual([]);
     expect(shown).not.toMatch(/\bsite\.[a-z]|\blesson\.rolling|\{\w+\}/);
