@@ -1,4 +1,5 @@
 /** Adapter of rollouts: their limits, sizes and status, the hash of a template, and which Pods go first. */
+import { insertionSort } from '../../../../../base/collections/insertion-sort.ts';
 import { differing } from '../../../../../kube/testing/vectors.ts';
 import { podTemplateHash } from '../../../../../kube/pods/pod-template-hash.ts';
 import { parseSeconds } from '../../../../../kube/notation/time.ts';
@@ -85,10 +86,10 @@ function hashes({ template }: Input, out: object): object {
 function deletionOrder({ pods, rank, now }: Input): object {
   const nowSeconds = parseSeconds(now) ?? 0;
   const sorted = (ranks: readonly number[]) =>
-    pods
-      .map((pod, i) => ({ pod, rank: ranks[i] ?? 0 }))
-      .sort((a, b) => compareForDeletion(a, b, nowSeconds))
-      .map(({ pod }) => pod.metadata.name);
+    insertionSort(
+      pods.map((pod, i) => ({ pod, rank: ranks[i] ?? 0 })),
+      (a, b) => compareForDeletion(a, b, nowSeconds),
+    ).map(({ pod }) => pod.metadata.name);
   return { withRanks: sorted(rank) };
 }
 
