@@ -152,7 +152,15 @@ export function parseCommand(
   contextNamespace = 'default',
 ): CommandLine | string | undefined {
   const command = commandOf(positionalArgs(words));
-  if (!command) return undefined;
+  return command && parseAs(command, words, contextNamespace);
+}
+
+/** Reads the words as a line of this command, or of a group of commands such as `rollout`. */
+export function parseAs(
+  command: CommandSpec,
+  words: readonly string[],
+  contextNamespace = 'default',
+): CommandLine | string {
   const reading: Reading = { flags: new Map(), words, command };
   const args: string[] = [];
   let i = 0;

@@ -152,6 +152,16 @@ describe('kubectl against a real API server', () => {
     expect(c.type('kubectl get pods --foo').err).toBe(
       "error: unknown flag: --foo\nSee 'kubectl get --help' for usage.",
     );
+    expect(c.type('kubectl create secret db --from-literal a=b').err).toBe(
+      "error: unknown flag: --from-literal\nSee 'kubectl create secret --help' for usage.",
+    );
+    expect(c.type('kubectl rollout statsu deploy/web -w').err).toBe(
+      "error: unknown shorthand flag: 'w' in -w\nSee 'kubectl rollout --help' for usage.",
+    );
+    expect(c.type('kubectl create service web -n shop').err).toBe(
+      'error: unknown command "web"\nSee \'kubectl create service -h\' for help and examples',
+    );
+    expect(c.type('kubectl rollout web --help').out).toContain('Available Commands');
     expect(c.type('kubectl get pods --output-watch-events').err).toContain(
       '--output-watch-events of "kubectl get" is not simulated yet',
     );

@@ -62,7 +62,8 @@ function unknownWordOf({ command: line, run, t }: LocalRun): View | undefined {
     culprit: result.name,
   });
   const flag = resultOf(run, 'unknown-flag');
-  if (flag !== undefined && command.includes(' ')) {
+  const result = resultOf(run, 'unknown-command');
+  if (flag !== undefined && result === undefined && command.includes(' ')) {
     const own = kubectlSpecOf(command)?.flags;
     const flags = own ? [...own, ...GLOBAL_FLAGS] : flagSpecs(helmSpecOf(command)?.flags ?? '');
     const chips = nearestTo(
@@ -72,7 +73,6 @@ function unknownWordOf({ command: line, run, t }: LocalRun): View | undefined {
     const draw = chipSheet('client', t('replay.local.flagsOf', { command }), chips, t);
     return { what: 'local.flag', why: 'local.flag', ...naming(flag), draw };
   }
-  const result = resultOf(run, 'unknown-command');
   if (result === undefined) return undefined;
   const { name: unknown, parent } = result;
   const names = [

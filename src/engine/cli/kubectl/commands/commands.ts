@@ -3,7 +3,14 @@ import { commandOf, COMMANDS, flagOf } from '../../../../kube/cli/kubectl-gramma
 import { withChangeCause } from '../change-cause.ts';
 import { withFlagNotices } from '../flag-notices.ts';
 import { UNSUPPORTED_COMMANDS } from '../kubectl-unsupported.ts';
-import { isOn, parseCommand, positionalArgs, valueOfFlag, type CommandLine } from '../command-line.ts';
+import {
+  isOn,
+  parseAs,
+  parseCommand,
+  positionalArgs,
+  valueOfFlag,
+  type CommandLine,
+} from '../command-line.ts';
 import { authenticated } from '../credentials.ts';
 import { impersonating } from '../impersonation.ts';
 import { contextOf } from '../kubeconfig.ts';
@@ -243,26 +250,34 @@ function groupOf(
   return undefined;
 }
 
-/** `kubectl rollout` shows what may follow; after that comes what does not exist. */
-function inGroup({ name, rest }: { readonly name: string; readonly rest: readonly string[] }): Script {
-  return rest.length === 0
-    ? subcommands(name)
-    : fail(
-        raise(
-          { kind: 'unknown-command', name: rest[0] ?? '', parent: `kubectl ${name}` },
-          `error: unknown command ${JSON.stringify(rest.join(' '))}\nSee 'kubectl ${name} -h' for help and examples`,
-        ),
-      );
+/** `kubectl rollout` lists its subcommands. cobra parses the flags first, and a group has only the global ones. */
+function inGroup(
+  { name, rest }: { readonly name: string; readonly rest: readonly string[] },
+  words: readonly string[],
+): Script {
+  const line = parseAs({ name, flags: [], args: 'none' }, words);
+  const [subcommand] = rest;
+  if (typeof line !== 'string' && (subcommand === undefined || isOn(line, 'help'))) return subcommands(name);
+  const message =
+    typeof line === 'string'
+      ? line
+      : `error: unknown command ${JSON.stringify(rest.join(' '))}\nSee 'kubectl ${name} -h' for help and examples`;
+  // The wrong subcommand is also why a flag is unknown.
+  return fail(
+    subcommand === undefined
+      ? message
+      : raise({ kind: 'unknown-command', name: subcommand, parent: `kubectl ${name}` }, message),
+  );
 }
 
 /** What answers words that name no command: a group, something that is not simulated, or a slip of the finger. */
-function withoutCommand(words: readonly string[]): Script | undefined {
+function withoutCommand(words: readonly string[], withFlags: readonly string[]): Script | undefined {
   // `kubectl create token` is a command of its own, and not a name for `kubectl create`.
   if (notYet(words)?.includes(' ')) return unknown(words);
   const command = commandOf(words)?.name;
   const group = groupOf(words);
   if (group && !command?.startsWith(`${group.name} `) && (!command || group.name.includes(' ')))
-    return inGroup(group);
+    return inGroup(group, withFlags);
   return command === undefined ? unknown(words) : undefined;
 }
 
@@ -300,7 +315,7 @@ export function scriptOf(shell: Shell): Script {
   if (plain[0] === 'help' && plain.length > 1 && !plain.includes('help', 1))
     return scriptOf({ ...shell, words: [...plain.slice(1), '--help'] });
   if (plain.every((word) => word === '') || plain[0] === 'help') return overview();
-  const other = withoutCommand(plain);
+  const other = withoutCommand(plain, shell.words);
   if (other) return other;
   const context = contextOf(shell.words, shell.environment.kubeconfig);
   const line = parseCommand(shell.words, context?.namespace || 'default');
