@@ -106,7 +106,9 @@ export function onKillAnswer(
   env: Env,
 ): KubeletState {
   const { step } = worker;
-  if (answer.method === 'lost') return suspendKill(state, worker, env);
+  // cri-dockerd still answers while dockerd is down, with an error.
+  if (answer.method === 'lost' || (answer.method === 'error' && !state.agent.runtimeReady))
+    return suspendKill(state, worker, env);
   if (step.at === 'stop-sandbox')
     return purpose.what === 'StopPodSandbox' ? sandboxStopped(state, worker, env) : state;
   if (step.at !== 'kill') return state;

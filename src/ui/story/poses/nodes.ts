@@ -26,7 +26,7 @@ import { isRemovedAt } from '../../cluster-model/objects/machines.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { hasRunningContainer, isOutdated, statusTextOf } from './fields.ts';
 import { fullNameOf, nameOf, shortLabels } from './names.ts';
-import { lacksRuntimeAt } from './runtime-outage.ts';
+import { faultyRuntimeAt, lacksRuntimeAt } from './runtime-outage.ts';
 
 export function podStateOf(pod: Pod): PodState {
   if (pod.metadata.deletionTimestamp) return 'terminating';
@@ -74,7 +74,7 @@ export function faultNoteOf(name: string, { trace, us }: Snapshot, t: Translate)
   const { fault } = nodeStateAt(t, trace, us, {
     name,
     kubelet: `kubelet/${name}`,
-    runtime: `containerd/${name}`,
+    runtime: faultyRuntimeAt(trace, us, name),
     proxy: `kube-proxy/${name}`,
   });
   return fault === '' ? undefined : { text: fault, tone: 'bad', icon: 'fault' };
