@@ -37,13 +37,22 @@ test('a standby does not count as working before it has the Lease', () => {
   expect(wordsOf('kubectl uncordon node-1')).toContain('but kube-scheduler is not working');
 });
 
-test('no container is said to stop while its runtime is down', () => {
-  const { begin, wordsOf } = openCluster();
+test.each([
+  ['standard', 'stop containerd/node-1'],
+  ['standard+cri-o', 'stop cri-o/node-1'],
+  ['standard+docker', 'stop cri-dockerd/node-1'],
+  ['standard+docker', 'cut cri-dockerd/node-1 dockerd/node-1'],
+  ['standard+docker-live-restore', 'stop dockerd/node-1'],
+  ['standard+docker', 'stop dockerd/node-1'],
+] as const)('no container is said to stop while its runtime is down: %s, %s', (preset, fault) => {
+  const { begin, wordsOf } = openCluster(preset);
   begin(`kubectl run web --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-1"}}'`, 6);
-  begin('stop containerd/node-1');
+  begin(fault);
   const words = wordsOf('kubectl delete pod web');
   expect(words).not.toMatch(/stop signal|SIGKILL|Stopping|\|stops?\|/);
   expect(words).toContain('because its kubelet cannot reach the container runtime');
+  begin('heal', 40);
+  expect(wordsOf('kubectl get pods')).toContain('No resources found');
 });
 
 test('a Deployment without replicas is not described as if it had Pods', () => {
@@ -53,8 +62,16 @@ test('a Deployment without replicas is not described as if it had Pods', () => {
   for (const line of ['set image deployment/web nginx=nginx:1.28', 'rollout restart deployment/web'])
     expect.soft(wordsOf(`kubectl ${line}`)).toContain('With zero replicas, no Pod is replaced.');
   // kubectl lists the ReplicaSets with a selector that the user has not typed.
-  expect.soft(wordsOf('kubectl rollout undo deployment/web')).not.toContain('matches -l');
+  const rollback = wordsOf('kubectl rollout undo deployment/web');
+  expect.soft(rollback).not.toContain('matches -l');
+  expect.soft(rollback).toContain('back to revision 2');
   expect.soft(wordsOf('kubectl expose deployment web --port=80')).toContain('is scaled to zero');
+});
+
+test('a flag behind a wrong subcommand is explained by that subcommand', () => {
+  const words = openCluster().wordsOf('kubectl create secret db --from-literal=password=x');
+  expect(words).toContain('a command of kubectl create secret');
+  expect(words).toContain('|generic|');
 });
 
 test('a force-deleted Pod is not drawn as stopped while its container runs', () => {

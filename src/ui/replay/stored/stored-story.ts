@@ -22,6 +22,7 @@ import { verbOf } from '../../story/motions/sender.ts';
 import { issuesToken } from '../../story/motions/write-caption.ts';
 import type { DrawnStep, StageStep } from '../../story/stage-step.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
+import { reusedSetOf } from '../../story/writes/rollback.ts';
 import { statusText } from '../../trace/api-requests/status-text.ts';
 import type { Command } from '../command/command.ts';
 import { eventsOf } from '../outcome/cause.ts';
@@ -67,9 +68,10 @@ const isRecreated = ({ before, after }: Write): boolean =>
 const isOnNode = ({ object }: Write): boolean =>
   object.kind === 'Pod' && Boolean((object as Pod).spec.nodeName) && !isPodTerminal(object as Pod);
 
-/** A new Pod has a path, and a Service has endpoints or a DNS name. */
+/** A new Pod has a path, a Service has endpoints or a DNS name, and a rollback renumbers a ReplicaSet. */
 const isInert = (write: Write, scene: Scene): boolean =>
   !isReleaseSecretKey(write.key) &&
+  reusedSetOf(write, scene.cluster) === undefined &&
   (write.before ?? write.after) !== undefined &&
   (!/^(?:Pod|Service)$/.test(write.object.kind) ||
     (!write.after && !isOnNode(write)) ||
