@@ -196,7 +196,9 @@ function drawWaits(
     ANCHORS.left,
   );
   const total = bold(
-    t('form.alert.total', { n: secondsOf(notice.toldAtUs - faultUs) }),
+    t(notice.hasReader ? 'form.alert.total' : 'form.alert.total.routed', {
+      n: secondsOf(notice.toldAtUs - faultUs),
+    }),
     scale.label,
     inkOf(TONES.bad),
   );

@@ -125,12 +125,13 @@ function noticeOf(reading: Reading, history: AlertHistory | undefined): Note {
     const isMuted = notices.some(({ labels }) => isAbout(labels, key));
     return { text: t(isMuted ? 'form.alert.muted' : 'form.alert.unreceived'), tone: 'warning' };
   }
-  return (history.notice?.toldAtUs ?? Number.POSITIVE_INFINITY) <= us
-    ? { text: t('form.alert.notified'), tone: 'bad', icon: 'alert' }
-    : { text: t('form.alert.grouping'), tone: 'warning' };
+  if (history.notice === undefined || history.notice.toldAtUs > us)
+    return { text: t('form.alert.grouping'), tone: 'warning' };
+  const text = t(history.notice.hasReader ? 'form.alert.notified' : 'form.alert.routed');
+  return { text, tone: 'bad', icon: 'alert' };
 }
 
-/** The person on call, below Alertmanager. */
+/** The route's receiver, below Alertmanager. It rings only if it has an integration, such as a webhook. */
 function drawReceiver(
   sketch: Sketch,
   reading: Reading,
@@ -138,26 +139,29 @@ function drawReceiver(
   { id: manager = '', evidence }: Box,
 ): void {
   const [{ scale }, { t }] = [sketch, reading];
-  const isRinging = noticeOf(reading, history).icon === 'alert';
-  const colour = isRinging ? TONES.bad : 'var(--t2)';
-  const phone = centred(
+  const notice = history?.notice;
+  const isRouted = noticeOf(reading, history).icon === 'alert';
+  const isRinging = isRouted && notice?.hasReader === true;
+  const colour = isRouted ? TONES[isRinging ? 'bad' : 'warning'] : 'var(--t2)';
+  const card = centred(
     {
       gap: scale.gap,
-      width: scale.subject * 5.2,
+      width: scale.subject * 7.2,
       height: scale.subject * 7.5,
       cue: 0.85,
-      paint: surface(tint(colour, isRinging ? 0.2 : 0.04), { stroke: colour, strokeWidth: 3, radius: 16 }),
+      paint: surface(tint(colour, isRouted ? 0.2 : 0.04), { stroke: colour, strokeWidth: 3, radius: 16 }),
     },
     icon(isRinging ? 'alert' : 'users', scale.subject * 2, colour),
-    bold(t('form.alert.you'), scale.subject),
-    word(t('form.alert.receiver'), scale.label, 'var(--t2)'),
+    bold(t('form.alert.receiver'), scale.subject),
+    notice && code(elide(notice.receiver, 12), scale.label),
+    notice?.hasReader === false && word(t('form.alert.noIntegration'), scale.label, 'var(--t2)'),
   );
-  sketch.place('receiver', phone, centreOf(sketch.rectOf('beside')));
+  sketch.place('receiver', card, centreOf(sketch.rectOf('beside')));
   connect(sketch, manager, 'receiver', {
-    id: `notifies:${isRinging}`,
+    id: `notifies:${isRouted}`,
     // The notification leaves the cluster, so only Alertmanager's state has it.
-    evidence: isRinging ? evidence : undefined,
-    ...(isRinging ? { colour, width: 4, span: [0.7, 0.85] } : { colour: LINE, width: 2 }),
+    evidence: isRouted ? evidence : undefined,
+    ...(isRouted ? { colour, width: 4, span: [0.7, 0.85] } : { colour: LINE, width: 2 }),
   });
 }
 
@@ -357,7 +361,7 @@ export const alertForm = defineForm(declaration, (reading) => {
         row(
           { grow: 1, align: 'stretch', gap: scale.padding },
           row({ id: 'chart', evidence, grow: 1, height: scale.label * 13, paint: panelSurface(true) }),
-          hasReceiver && row({ id: 'beside', width: scale.subject * 5.4 }),
+          hasReceiver && row({ id: 'beside', width: scale.subject * 7.4 }),
         ),
       ),
     );
