@@ -36,6 +36,8 @@ test('a teacher creates an assignment, a student hands it in, and the teacher gr
 
   await page.goto(link);
   await field(page, 'Your name').fill('张三');
+  await page.reload();
+  await expect(field(page, 'Your name')).toHaveValue('张三');
   await button(page, 'Start').click();
   await waitForLab(page);
   const code = await page.getByText(/^code=\d+$/).text();

@@ -157,6 +157,20 @@ test('Restart task drops the queued commands', async () => {
   await page.eventually(() => commandsOf(page)).toEqual(['echo again']);
 });
 
+test('Restart asks before it discards an attempt that has ended', async () => {
+  const run: LabRun = { title: '', mode: 'practice', limitInSeconds: null, labs: EXAM.labs.slice(0, 1) };
+  const page = await openRun(new TestBrowser(), run);
+  const line = 'echo from-the-editor > answer';
+  await runInLab(page, line);
+  await button(page, 'Submit task').click();
+  await button(page, 'Restart').click();
+  await button(page, 'Cancel').click();
+  expect(commandsOf(page)).toEqual([line]);
+  await button(page, 'Restart').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Restart' }).click();
+  await page.eventually(() => commandsOf(page)).toEqual([]);
+});
+
 test('kubectl edit keeps its text through a change of language and theme, and a discarded tab', async () => {
   const page = await openRun(new TestBrowser(), EXAM);
   const text = page.locator('[data-file-editor] .cm-content');

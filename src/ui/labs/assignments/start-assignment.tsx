@@ -13,6 +13,7 @@ import css from './assignments.module.css';
 import type { LoadedAssignment } from './load-assignment.ts';
 import { type OpenedAssignment, sendToGrading } from './store.ts';
 import { termsText } from './terms-text.ts';
+import { setTypedName, useTypedName } from './typed-name.ts';
 
 export function StartAssignment({ opened }: { readonly opened: OpenedAssignment }) {
   const t = useText();
@@ -79,14 +80,14 @@ function NameForm({ assignment, runs }: NameFormProps) {
     const record = runOf(assignment, '').handIn?.assignment;
     return runs.flatMap(({ run }) => (run.handIn?.assignment === record ? [run] : []));
   }, [assignment, runs]);
-  const [name, setName] = useState(started[0]?.handIn?.student ?? '');
+  const name = useTypedName() ?? started[0]?.handIn?.student ?? '';
   const resumed = started.find(({ handIn }) => nameKey(handIn?.student ?? '') === nameKey(name));
   return (
     <form
       className={css.card}
       onSubmit={(event) => {
         event.preventDefault();
-        void startRun(session, resumed ?? runOf(assignment, name));
+        void startRun(session, resumed ?? runOf(assignment, name)).then(() => setTypedName(null));
       }}
     >
       <div className={css.row}>
@@ -97,7 +98,7 @@ function NameForm({ assignment, runs }: NameFormProps) {
             maxLength={NAME_LENGTH_MAX}
             autoComplete="name"
             aria-describedby="name-detail"
-            onChange={(event) => setName(event.target.value)}
+            onChange={(event) => setTypedName(event.target.value)}
           />
         </label>
         <Button type="submit" look="primary" icon={Play} disabled={nameKey(name) === ''}>

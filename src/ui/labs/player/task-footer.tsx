@@ -150,6 +150,26 @@ function OpenActions({ task, run }: FooterProps) {
   );
 }
 
+function RestartButton() {
+  const t = useText();
+  const [isAsking, setAsking] = useState(false);
+  return (
+    <>
+      <Button icon={RotateCcw} onClick={() => setAsking(true)}>
+        {t('lab.restart')}
+      </Button>
+      {isAsking && (
+        <ConfirmDialog
+          title={t('lab.restart')}
+          text={t('lab.restart.ended')}
+          run={restartTask}
+          onClose={() => setAsking(false)}
+        />
+      )}
+    </>
+  );
+}
+
 function EndedActions({ task, run }: FooterProps) {
   const t = useText();
   const session = useSession();
@@ -159,9 +179,7 @@ function EndedActions({ task, run }: FooterProps) {
   if (isSingleLab(run) && task.lab.id === FINAL_TASK.id)
     return (
       <div className={css.actions}>
-        <Button icon={RotateCcw} onClick={restartTask}>
-          {t('lab.restart')}
-        </Button>
+        <RestartButton />
         <Button look="primary" onClick={() => void continueInPlayground(session)}>
           {t('shell.playground.continue')}
         </Button>
@@ -170,9 +188,7 @@ function EndedActions({ task, run }: FooterProps) {
   if (isSingleLab(run))
     return (
       <div className={css.actions}>
-        <Button icon={RotateCcw} onClick={restartTask}>
-          {t('lab.restart')}
-        </Button>
+        <RestartButton />
         {task.lab.hasVariants && (
           <Button icon={Shuffle} onClick={() => startNextVariant(session, task, run)}>
             {t('lab.variant')}
