@@ -32,8 +32,15 @@ test('a lesson plays its first motion before the engine, keeps a second click, a
 
 test('the map and an embed have posters, and leaving removes them', async ({ page }) => {
   const release = await holdEngine(page);
+  const sceneCode = Promise.withResolvers<void>();
+  // A poster must not wait for the scene's code, which is larger than the page's.
+  await page.route(/\/for-(?![\w-]*poster)[\w-]*scene/, async (route) => {
+    await sceneCode.promise;
+    await route.fallback();
+  });
   await page.goto('/?embed=1#lesson=canary&lang=zh-CN', { waitUntil: 'commit' });
   await expect(posterOf(page).getByRole('button', { name: '下一步' })).toBeVisible();
+  sceneCode.resolve();
   await page.goto('/?view=architecture', { waitUntil: 'commit' });
   await expect(posterOf(page)).toContainText('The components coordinate through kube-apiserver.');
   await page.getByRole('radio', { name: 'Labs' }).click();

@@ -18,7 +18,7 @@ interface Condition {
 }
 
 const CONDITIONS: readonly Condition[] = [
-  { name: 'all cores', visits: 3 },
+  { name: 'all cores', visits: 7 },
   { name: 'one core', visits: 1, isOneCore: true },
   { name: '10 Mbit/s', visits: 1, bitsPerSecond: 10_000_000 },
 ];

@@ -36,7 +36,7 @@ export function earlyScriptPlugin(): Plugin {
       this.emitFile({ type: 'asset', fileName, source });
       tag = `<script src="./${fileName}"></script>`;
     },
-    // Behind the style sheets it would wait for them.
-    transformIndexHtml: (html) => html.replace('</title>', `</title>\n    ${tag}`),
+    // It blocks the parser. Before the page's module it would delay that download, and behind a style sheet wait for it.
+    transformIndexHtml: (html) => html.replace(/<link rel="stylesheet"|<\/head>/, `${tag}\n    $&`),
   };
 }

@@ -23,6 +23,7 @@ const ROOTS: Readonly<Record<string, readonly string[]>> = {
   ],
   map: ['ui/architecture/architecture-view.tsx'],
   labs: ['app/labs/labs-page.tsx'],
+  poster: ['app/prepared/mounted-poster.tsx'],
 };
 const NAMES = Object.keys(ROOTS);
 
@@ -43,8 +44,8 @@ const GROUPS = [
   { name: 'start', test: isStarter, priority: NAMES.length + 2 },
   { name: 'page', tags: ['$initial' as const], priority: NAMES.length + 1 },
   { name: 'xterm', test: /[\\/]@xterm[\\/]/, priority: NAMES.length + 1 },
-  // Other places use parts of what only the map or Labs needs, and must not load all of it.
-  ...SHARED.filter(({ name }) => !/^for-(?:map|labs|map-labs)$/.test(name)),
+  // Other places use parts of what only the map, Labs or a poster needs, and must not load all of it.
+  ...SHARED.filter(({ name }) => !/^for-(?:map|labs|map-labs|poster)$/.test(name)),
 ];
 
 export const initialChunksPlugin: Plugin = {
