@@ -257,7 +257,7 @@ async function take(stage: PageHarness, shot: Shot, path: string): Promise<void>
   // Prometheus and Elasticsearch have to be asked first.
   if (view.xray === 'outage')
     for (const known of [
-      page.getByText('from failure to notification'),
+      page.getByText('from failure to the receiver'),
       page.locator('figure svg rect').first(),
     ])
       await known.waitFor({ timeout: 120_000 });

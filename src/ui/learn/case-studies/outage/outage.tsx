@@ -116,7 +116,9 @@ function headline(
 ): string {
   if (answer === undefined) return t('metrics.asking');
   if (delay !== null && Number.isFinite(delay.toldAtUs))
-    return t('outage.answer', { time: formatDuration(delay.toldAtUs - sinceUs) });
+    return t(delay.hasReader ? 'outage.answer' : 'outage.answer.routed', {
+      time: formatDuration(delay.toldAtUs - sinceUs),
+    });
   const time = formatDuration(Math.floor(Math.max(0, us - sinceUs) / 1_000_000) * 1_000_000);
   if (answer === null) return t('outage.answer.nobody', { time });
   if (delay === null) return t('outage.answer.unnoticed', { time });
