@@ -1,7 +1,7 @@
 /** Links open with what the build has prepared (docs/develop/prepared-runs.md). */
 import type { Page } from '@playwright/test';
 import { expectAccessible } from './support/axe.ts';
-import { holdEngine } from './support/hold-engine.ts';
+import { holdEngine, holdFiles } from './support/hold-engine.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 test.use({ hasFirstPage: true });
@@ -32,15 +32,11 @@ test('a lesson plays its first motion before the engine, keeps a second click, a
 
 test('the map and an embed have posters, and leaving removes them', async ({ page }) => {
   const release = await holdEngine(page);
-  const sceneCode = Promise.withResolvers<void>();
   // A poster must not wait for the scene's code, which is larger than the page's.
-  await page.route(/\/for-(?![\w-]*poster)[\w-]*scene/, async (route) => {
-    await sceneCode.promise;
-    await route.fallback();
-  });
+  const releaseScene = await holdFiles(page, /\/for-(?![\w-]*poster)[\w-]*scene/);
   await page.goto('/?embed=1#lesson=canary&lang=zh-CN', { waitUntil: 'commit' });
   await expect(posterOf(page).getByRole('button', { name: '下一步' })).toBeVisible();
-  sceneCode.resolve();
+  releaseScene();
   await page.goto('/?view=architecture', { waitUntil: 'commit' });
   await expect(posterOf(page)).toContainText('The components coordinate through kube-apiserver.');
   await page.getByRole('radio', { name: 'Labs' }).click();
