@@ -88,8 +88,11 @@ function focusProblem(): Fault | undefined {
   const box = shown.getBoundingClientRect();
   const isUncovered = [0.5, 0.1, 0.9].some((across) =>
     [0.5, 0.1, 0.9].some((down) => {
-      const top = document.elementFromPoint(box.left + box.width * across, box.top + box.height * down);
-      return top !== null && (shown.contains(top) || top.contains(shown));
+      // The pen's layer takes the pointer, but is transparent.
+      const top = document
+        .elementsFromPoint(box.left + box.width * across, box.top + box.height * down)
+        .find((one) => !one.closest('[data-pen]'));
+      return top !== undefined && (shown.contains(top) || top.contains(shown));
     }),
   );
   if (!isUncovered) return fault('is out of sight');
