@@ -28,6 +28,9 @@ const ROLES = {
   Follower: ['var(--t2)', 'etcd'],
 } as const;
 
+/** A low canvas, such as a tablet's above the Evidence panel, has room only for the names. */
+const AVATAR_MIN_IN_PX = 8;
+
 const roleText = (t: Translate, { down, role, term }: Member): string =>
   down ? t(`canvas.fault.${down}`) : t(`raft.role.${role}`, { term });
 
@@ -93,7 +96,7 @@ export function drawMembers(scene: Scene): void {
         align: isNarrow ? 'start' : 'centre',
         target: { kind: 'part', id, label },
       },
-      avatarBox(scene, i),
+      layout.avatar.size >= AVATAR_MIN_IN_PX && avatarBox(scene, i),
       column(
         {},
         bold(id, scale.subject, down ? QUIET : INK),
