@@ -99,8 +99,9 @@ function focusProblem(): Fault | undefined {
 
   // A shape draws its own ring. In Present, the picture has none, because the audience would see it.
   // An open menu keeps the focus, and marks no item until an arrow key is pressed.
+  // Its highlighted item has a bar instead.
   const WITHOUT_RING =
-    '[role=menu], textarea, [contenteditable], input:read-write, [data-presenting="true"] #map';
+    '[role=menu], [role^=menuitem][data-highlighted], textarea, [contenteditable], input:read-write, [data-presenting="true"] #map';
   const hasRing = [focused, focused.parentElement ?? focused, ...focused.querySelectorAll(':scope > rect')]
     .map((one) => getComputedStyle(one))
     .some(({ outlineStyle, stroke }) => outlineStyle !== 'none' || stroke !== 'none');
