@@ -13,6 +13,7 @@ import { IconButton, Button } from '../ui/kit/button.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { focusMain } from '../ui/kit/focus-region.ts';
+import { Slot } from '../ui/kit/slot.tsx';
 import { openPartOf, viewOf } from '../ui/session/canvas.ts';
 import { usePermits, useSession, useSessionState } from '../ui/session/hooks.ts';
 import { setPanelsOpen, focusWhenMounted } from '../ui/session/open-terminal.ts';
@@ -68,6 +69,7 @@ export function Panels({ layout }: { readonly layout: PageLayout }) {
     >
       {isOpen && !isMaximized && <ResizeHandle {...size} />}
       <PanelGroup offer={offer} isOpen={isOpen} isSplittable={!isNarrow} entries={isOpen ? entries : []}>
+        {layout.isPresentation && <Slot name="tab-row" className={css.slot} />}
         {isMaximized && (
           <IconButton
             icon={Minimize2}

@@ -2,9 +2,9 @@ import { type ReactNode, useCallback } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 
-/** A lesson's title, callout, command and exit button, and the controls in an X-ray's header, the canvas's toolbar and a picture. */
+/** A lesson's title, callout, command and exit button, and the controls in an X-ray's header, the canvas's toolbar, the panels' tab row and a picture. */
 type SlotName =
-  'title' | 'plate' | 'command' | 'way' | 'xray-controls' | 'canvas-tools' | `control:${string}`;
+  'title' | 'plate' | 'command' | 'way' | 'xray-controls' | 'canvas-tools' | 'tab-row' | `control:${string}`;
 
 /** The one that was mounted last is used. In Present, a replay's player comes and goes beside the presenter's. */
 const slots = createStore<Partial<Record<SlotName, readonly HTMLElement[]>>>(() => ({}));

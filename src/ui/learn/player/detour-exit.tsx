@@ -1,4 +1,4 @@
-/** The way back from What if: in the top bar, or in Present over the canvas, unless the command line has it. */
+/** The way back from What if: in the top bar, or in Present with the terminal. Without either, it floats over the canvas. */
 import { createPortal } from 'react-dom';
 import { useSlot } from '../../kit/slot.tsx';
 import { DetourButton } from '../../lesson-state/detour-button.tsx';
@@ -8,9 +8,11 @@ import css from './player.module.css';
 
 export function DetourExit() {
   const inTopBar = useSlot('title');
+  const inTabRow = useSlot('tab-row');
   const isInPrompt = useSessionState((state) => state.presenting !== null && showsPrompt(state));
   if (isInPrompt) return null;
-  if (inTopBar) return createPortal(<DetourButton />, inTopBar);
+  const slot = inTopBar ?? inTabRow;
+  if (slot) return createPortal(<DetourButton />, slot);
   return (
     <div className={css.detourExit}>
       <DetourButton />
