@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { computeFirstPodLifecycle, settle } from '../scripts/browser/moments.ts';
 import { smallTexts } from '../scripts/browser/small-texts.ts';
 import { leaveChapter, nextOf } from './support/controls.ts';
+import { holdEngine } from './support/hold-engine.ts';
 import { typeInPrompt } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 
@@ -89,4 +90,21 @@ test('a teacher presents in large type, and controls the page from the speaker v
     const speaker = await openSpeakerView(page);
     await expect(speaker.getByRole('main')).toContainText('Take a vote.');
   });
+});
+
+test('Present keeps a lesson that is still loading, and What if has a way back beside the terminal', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 768, height: 1024 });
+  const release = await holdEngine(page);
+  await page.goto('/#it-comes-back:1', { waitUntil: 'commit' });
+  await page.getByRole('button', { name: /^Present/ }).click();
+  release();
+  await expect(page.getByRole('button', { name: 'What if…?' })).toBeVisible();
+  await page.getByRole('button', { name: 'What if…?' }).click();
+  await page.locator('[data-unfold]').click();
+  const back = page.locator('[data-panels="open"]').getByRole('button', { name: 'Back to the lesson' });
+  await expect(back).toBeInViewport({ ratio: 1 });
+  await back.click();
+  await expect(page.getByRole('button', { name: 'What if…?' })).toBeVisible();
 });

@@ -61,8 +61,10 @@ function explainLeaving(session: Session, place: Place): void {
 
 /** Starts or ends Present, which needs a cluster to show. */
 export function present(session: Session): void {
-  const { presenting, place } = session.state;
-  if (presenting === null) ensureCluster(session);
+  const { presenting, place, placeStatus } = session.state;
+  // A link that is still loading leads to its own cluster.
+  const isOpeningLink = place.kind === 'start' && placeStatus.kind === 'loading';
+  if (presenting === null && !isOpeningLink) ensureCluster(session);
   togglePresenting(session);
   session.unsay(LEFT_FIRST_PAGE);
   if (presenting === null && place.kind === 'first-page') explainLeaving(session, place);
