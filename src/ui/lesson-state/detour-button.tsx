@@ -13,8 +13,13 @@ function labelOf({ returnTo }: PlaceOf<'what-if'>): TextCode {
   return returnTo.tour === undefined ? 'place.backToMap' : 'place.backToTour';
 }
 
+interface DetourButtonProps {
+  readonly canStart?: boolean;
+  readonly isIconOnly?: boolean;
+}
+
 /** With `canStart`, a lesson has the way there, and the Playground the way back to a lesson. It is one element for all, so that it keeps the focus. */
-export function DetourButton({ canStart = false }: { readonly canStart?: boolean }) {
+export function DetourButton({ canStart = false, isIconOnly = false }: DetourButtonProps) {
   const t = useText();
   const session = useSession();
   const place = useSessionState((state) => state.place);
@@ -32,9 +37,10 @@ export function DetourButton({ canStart = false }: { readonly canStart?: boolean
       </Button>
     );
   if (place.kind !== 'what-if') return null;
+  const label = t(labelOf(place));
   return (
-    <Button look="primary" icon={Undo2} onClick={() => void endDetour(session)}>
-      {t(labelOf(place))}
+    <Button look="primary" icon={Undo2} aria-label={label} onClick={() => void endDetour(session)}>
+      {!isIconOnly && label}
     </Button>
   );
 }

@@ -1,6 +1,7 @@
 /** The way back from What if: in the top bar, or in Present with the terminal. Without either, it floats over the canvas. */
 import { createPortal } from 'react-dom';
 import { useSlot } from '../../kit/slot.tsx';
+import { useIsPhone } from '../../kit/use-is-phone.ts';
 import { DetourButton } from '../../lesson-state/detour-button.tsx';
 import { useSessionState } from '../../session/hooks.ts';
 import { showsPrompt } from '../../session/open-terminal.ts';
@@ -9,10 +10,11 @@ import css from './player.module.css';
 export function DetourExit() {
   const inTopBar = useSlot('title');
   const inTabRow = useSlot('tab-row');
+  const isPhone = useIsPhone();
   const isInPrompt = useSessionState((state) => state.presenting !== null && showsPrompt(state));
   if (isInPrompt) return null;
-  const slot = inTopBar ?? inTabRow;
-  if (slot) return createPortal(<DetourButton />, slot);
+  if (inTopBar) return createPortal(<DetourButton />, inTopBar);
+  if (inTabRow) return createPortal(<DetourButton isIconOnly={isPhone} />, inTabRow);
   return (
     <div className={css.detourExit}>
       <DetourButton />
