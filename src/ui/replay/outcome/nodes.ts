@@ -173,12 +173,12 @@ function podsBox(named: readonly NodePod[], room: Size, size: number, finding?: 
       : sizes.slice(0, isStuck ? 3 : Number(named[0]?.app === undefined));
   return firstFitting(
     [
-      ...(finding === undefined ? told : sizes).map(detailed),
-      ...[named, pods].flatMap((all) => sizes.map((at) => listOf(all, at))),
-      ...[7, 6, 5, 4, 3, 2, 1].map((n) => listOf(pods.slice(0, n), 13, pods.length - n)),
+      ...(finding === undefined ? told : sizes).map((at) => () => detailed(at)),
+      ...[named, pods].flatMap((all) => sizes.map((at) => () => listOf(all, at))),
+      ...[7, 6, 5, 4, 3, 2, 1].map((n) => () => listOf(pods.slice(0, n), 13, pods.length - n)),
     ],
     room,
-    (box) => box,
+    (build) => build(),
   );
 }
 

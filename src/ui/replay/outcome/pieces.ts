@@ -1,4 +1,5 @@
 /** What both arrangements of the Outcome are made of: trails, the components' panels and the verdict. */
+import { memoizeByIdentity, memoizeRecent } from '../../../base/collections/memo.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { type Cited } from '../../../protocol/evidence.ts';
@@ -198,8 +199,7 @@ function remainsOf(pod: KeyedObject, { cluster, writes, t }: Outcome): Pick<Node
   return { state: 'off', status };
 }
 
-/** The Pods that a kubelet's turn is about and those that were left alone, as they end up. The troubled one is first. */
-export function podsOf(stage: Stage | undefined, outcome: Outcome): readonly NodePod[] {
+function finalPodsOf(stage: Stage | undefined, outcome: Outcome): readonly NodePod[] {
   const { cluster } = outcome;
   const rankOf = (pod: NodePod) =>
     Number(pod.isGone === true) -
@@ -234,6 +234,15 @@ export function podsOf(stage: Stage | undefined, outcome: Outcome): readonly Nod
     })
     .toSorted((a, b) => rankOf(a) - rankOf(b));
 }
+
+/** A layout asks once for each node of each arrangement that it tries. */
+const podsByStage = memoizeByIdentity((outcome: Outcome) =>
+  memoizeRecent(2, (stage: Stage | undefined) => finalPodsOf(stage, outcome)),
+);
+
+/** The Pods that a kubelet's turn is about and those that were left alone, as they end up. The troubled one is first. */
+export const podsOf = (stage: Stage | undefined, outcome: Outcome): readonly NodePod[] =>
+  podsByStage(outcome)(stage);
 
 /** Its ID differs from the steps', so that it appears again when its kubelet starts it. */
 export const podOptions = ({ id, key, isGone, status, evidence }: NodePod): BoxOptions => ({
