@@ -203,7 +203,11 @@ export const ItemView = memo(
         <PaintView paint={paint} rect={rect} />
       </g>
     ),
-  jsonEqual,
+  // An item's evidence is not painted, and can be far larger than what is.
+  ({ item: before }, { item: after }) =>
+    before.opacity === after.opacity &&
+    jsonEqual(before.rect, after.rect) &&
+    jsonEqual(before.paint, after.paint),
 );
 
 interface ShaftProps {
