@@ -67,12 +67,17 @@ export interface MetricsAlert {
   readonly firedAtUs: number;
 }
 
+/**
+ * How a receiver gets an alert. It has no integration (`none`), only ones that are not simulated, such as email, or a
+ * webhook. With `failed`, no webhook has accepted the alert, and the last attempt failed.
+ */
+export type NoticeDelivery = 'none' | 'unsimulated' | 'webhook' | 'failed';
+
 /** An alert as the world's Alertmanager has it, for one of its receivers. */
 export interface MetricsNotice {
   readonly labels: MetricLabels;
   readonly receiver: string;
-  /** Whether anybody stands behind that receiver. */
-  readonly hasReader: boolean;
+  readonly delivery: NoticeDelivery;
   /** A silence or a greater alert holds it back. */
   readonly isMuted: boolean;
   /** Since when it fires. */

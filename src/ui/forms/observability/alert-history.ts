@@ -79,15 +79,16 @@ function noticeOf(
   fromUs: number,
   us: number,
 ): MetricsNotice | undefined {
-  for (const { detail } of detailsOf(trace, part, 'alertmanager', fromUs, us)) {
-    const notice = detail.notices.find(({ labels, isMuted }) => !isMuted && isAbout(labels, target));
-    if (notice === undefined) continue;
-    // A silence that begins during group_wait still holds the notification back.
-    const atTurn = noticesAt(trace, part, Math.min(us, notice.toldAtUs));
-    const own = atTurn.filter(({ labels }) => isAbout(labels, target));
-    return own.length > 0 && own.every(({ isMuted }) => isMuted) ? undefined : notice;
-  }
-  return undefined;
+  const versions = [...detailsOf(trace, part, 'alertmanager', fromUs, us)].flatMap(
+    ({ detail }) => detail.notices.find(({ labels, isMuted }) => !isMuted && isAbout(labels, target)) ?? [],
+  );
+  const [notice] = versions;
+  if (notice === undefined) return undefined;
+  // A silence that begins during group_wait still holds the notification back.
+  const atTurn = noticesAt(trace, part, Math.min(us, notice.toldAtUs));
+  const own = atTurn.filter(({ labels }) => isAbout(labels, target));
+  if (own.length > 0 && own.every(({ isMuted }) => isMuted)) return undefined;
+  return { ...notice, delivery: (versions.at(-1) ?? notice).delivery };
 }
 
 /** The target's latest alert, or else the first rule. Undefined without alerting rules. */

@@ -13,6 +13,8 @@ import { createAlertmanagerInContainer } from './alertmanager.ts';
 import { routesFor } from './alerts/grouping.ts';
 import { compareLabels, fingerprintOf } from './alerts/labels.ts';
 import { readConfig } from './config/config.ts';
+import type { AlertmanagerState } from './server/types.ts';
+import { noticesOf } from './server/view.ts';
 
 const SECOND = 1_000_000;
 const EPOCH_MS = 1_800_000_000_000;
@@ -55,7 +57,7 @@ function post(
   return { atSeconds, to: TO, method: 'POST', path: '/api/v2/alerts', body };
 }
 
-function play(seconds: number, asks: readonly FakeClientRequest[], answer = () => 200) {
+function play(seconds: number, asks: readonly FakeClientRequest[], answer = () => 200, config = CONFIG) {
   const heard: { readonly atSeconds: number; readonly path: string; readonly message: Message }[] = [];
   const got: (WebResponse | undefined)[] = [];
   const place: Place = {
@@ -73,7 +75,7 @@ function play(seconds: number, asks: readonly FakeClientRequest[], answer = () =
     hosts: '',
     listeners: [],
     isGraceful: true,
-    files: { '/etc/alertmanager/alertmanager.yml': CONFIG },
+    files: { '/etc/alertmanager/alertmanager.yml': config },
   };
   const { keeper: _keeper, ...part } = createAlertmanagerInContainer({
     id: 'alertmanager',
@@ -92,7 +94,8 @@ function play(seconds: number, asks: readonly FakeClientRequest[], answer = () =
     part,
   ] as readonly unknown[] as readonly Part[]);
   runUntil(simulator, seconds * SECOND);
-  return { heard, got };
+  const state = simulator.states[simulator.indexOf('alertmanager')] as AlertmanagerState;
+  return { heard, got, deliveries: noticesOf(state, seconds * SECOND).map(({ delivery }) => delivery) };
 }
 
 const DOWN = { alertname: 'Down', severity: 'page', node: 'a' };
@@ -172,6 +175,29 @@ test('a webhook that fails is tried again', () => {
   let tries = 0;
   const { heard } = play(30, [post(1, { alertname: 'Slow' }, 1, 500)], () => (++tries < 3 ? 503 : 200));
   expect(heard).toHaveLength(3);
+});
+
+test('an alert counts as undelivered until a webhook accepts it', () => {
+  const slow = [post(1, { alertname: 'Slow' }, 1, 500)];
+  const answering =
+    (...codes: number[]) =>
+    () =>
+      (codes.length > 1 ? codes.shift() : codes[0]) ?? 0;
+  expect(play(30, slow, answering(503)).deliveries).toEqual(['failed']);
+  expect(play(30, slow, answering(404)).deliveries).toEqual(['failed']);
+  expect(play(30, slow, answering(503, 200)).deliveries).toEqual(['webhook']);
+  const later = post(20, { alertname: 'Slow', node: 'b' }, 20, 500);
+  expect(play(90, [...slow, later], answering(200, 503)).deliveries).toEqual(['webhook', 'failed']);
+});
+
+test('a receiver without a webhook is not reported as notified', () => {
+  const alerts = [post(1, { alertname: 'Slow', job: 'shop' }, 1, 500)];
+  const slack = CONFIG.replace(
+    '{ name: shop }',
+    '{ name: shop, slack_configs: [{ api_url: "https://example.com" }] }',
+  );
+  expect(play(30, alerts).deliveries).toEqual(['none']);
+  expect(play(30, alerts, undefined, slack).deliveries).toEqual(['unsimulated']);
 });
 
 test('routes are asked in order, and go on only where they say so', () => {

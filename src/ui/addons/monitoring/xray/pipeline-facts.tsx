@@ -21,10 +21,12 @@ const ruleFacts = (t: Translate, { evaluatedAtUs, intervalInUs, ...rule }: Metri
 ];
 
 function noticeFacts(t: Translate, notice: MetricsNotice, us: number) {
-  const { receiver, hasReader, isMuted, toldAtUs } = notice;
-  const stage = isMuted ? 'muted' : toldAtUs <= us ? 'sent' : 'grouping';
+  const { receiver, delivery, isMuted, toldAtUs } = notice;
+  const result = delivery === 'failed' ? 'failed' : 'sent';
+  const stage = isMuted ? 'muted' : toldAtUs <= us ? result : 'grouping';
   const outcome = t(`prometheus.notice.${stage}`, { time: wholeSeconds(Math.abs(toldAtUs - us)) });
-  return [waitTextOf(notice), outcome, hasReader ? receiver : t('prometheus.notice.noReader', { receiver })];
+  const gap = delivery === 'none' ? 'noReader' : delivery === 'unsimulated' && delivery;
+  return [waitTextOf(notice), outcome, gap ? t(`prometheus.notice.${gap}`, { receiver }) : receiver];
 }
 
 export function PipelineFacts({ pipeline, us }: { readonly pipeline: AlertPipeline; readonly us: number }) {

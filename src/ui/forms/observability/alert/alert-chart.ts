@@ -187,7 +187,7 @@ function drawWaits(
     TONES.warning,
     `group_wait: ${durationText(notice.groupWaitInUs)}`,
   );
-  if (notice.toldAtUs > us || faultUs === undefined) return;
+  if (notice.toldAtUs > us || notice.delivery === 'failed' || faultUs === undefined) return;
   const [from, to] = [xOf(faultUs), xOf(notice.toldAtUs)];
   sketch.place(
     'told',
@@ -196,7 +196,7 @@ function drawWaits(
     ANCHORS.left,
   );
   const total = bold(
-    t(notice.hasReader ? 'form.alert.total' : 'form.alert.total.routed', {
+    t(notice.delivery === 'webhook' ? 'form.alert.total' : 'form.alert.total.routed', {
       n: secondsOf(notice.toldAtUs - faultUs),
     }),
     scale.label,

@@ -112,6 +112,13 @@ export function alertStateOf({ activeUs, firedUs, resolvedUs }: AlertHistory): N
   return firedUs === undefined ? { text: 'pending', tone: 'warning' } : { text: 'firing', tone: 'bad' };
 }
 
+const DELIVERY_TEXTS = {
+  none: 'form.alert.routed',
+  unsimulated: 'form.alert.routed',
+  webhook: 'form.alert.notified',
+  failed: 'form.alert.failed',
+} as const;
+
 function noticeOf(reading: Reading, history: AlertHistory | undefined): Note {
   const { trace, key, us, t } = reading;
   const notices = noticesAt(trace, addonsAt(reading, 'alertmanager')[0] ?? '', us);
@@ -127,11 +134,10 @@ function noticeOf(reading: Reading, history: AlertHistory | undefined): Note {
   }
   if (history.notice === undefined || history.notice.toldAtUs > us)
     return { text: t('form.alert.grouping'), tone: 'warning' };
-  const text = t(history.notice.hasReader ? 'form.alert.notified' : 'form.alert.routed');
-  return { text, tone: 'bad', icon: 'alert' };
+  return { text: t(DELIVERY_TEXTS[history.notice.delivery]), tone: 'bad', icon: 'alert' };
 }
 
-/** The route's receiver, below Alertmanager. It rings only if it has an integration, such as a webhook. */
+/** The route's receiver, below Alertmanager. It rings only if its webhook can be notified. */
 function drawReceiver(
   sketch: Sketch,
   reading: Reading,
@@ -141,7 +147,7 @@ function drawReceiver(
   const [{ scale }, { t }] = [sketch, reading];
   const notice = history?.notice;
   const isRouted = noticeOf(reading, history).icon === 'alert';
-  const isRinging = isRouted && notice?.hasReader === true;
+  const isRinging = isRouted && notice?.delivery === 'webhook';
   const colour = isRouted ? TONES[isRinging ? 'bad' : 'warning'] : 'var(--t2)';
   const card = centred(
     {
@@ -154,7 +160,9 @@ function drawReceiver(
     icon(isRinging ? 'alert' : 'users', scale.subject * 2, colour),
     bold(t('form.alert.receiver'), scale.subject),
     notice && code(elide(notice.receiver, 12), scale.label),
-    notice?.hasReader === false && word(t('form.alert.noIntegration'), scale.label, 'var(--t2)'),
+    notice &&
+      notice.delivery !== 'webhook' &&
+      word(t(`form.alert.receiver.${notice.delivery}`), scale.label, 'var(--t2)'),
   );
   sketch.place('receiver', card, centreOf(sketch.rectOf('beside')));
   connect(sketch, manager, 'receiver', {

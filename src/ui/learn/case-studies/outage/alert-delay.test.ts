@@ -29,7 +29,7 @@ const ruleOf = (...alerts: readonly MetricsAlert[]): MetricsRule => ({
 const noticeOf = (toldAt: number, more: Partial<MetricsNotice> = {}): MetricsNotice => ({
   labels,
   receiver: 'nobody',
-  hasReader: false,
+  delivery: 'none',
   isMuted: false,
   startsAtUs: 146 * S,
   toldAtUs: toldAt * S,
@@ -51,7 +51,7 @@ test('the time until somebody is told is split without gaps', () => {
     ['for', 86, 146],
     ['group-wait', 146, 156],
   ]);
-  expect(delay).toMatchObject({ toldAtUs: 156 * S, receiver: 'nobody', hasReader: false });
+  expect(delay).toMatchObject({ toldAtUs: 156 * S, receiver: 'nobody', delivery: 'none' });
 });
 
 test('a rule that watches no single target has one wait until it notices', () => {

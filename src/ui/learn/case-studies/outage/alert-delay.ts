@@ -4,6 +4,7 @@ import type {
   MetricsAlert,
   MetricsAnswer,
   MetricsRule,
+  NoticeDelivery,
 } from '../../../../protocol/addons/metrics.ts';
 
 export type DelayCause = 'scrape' | 'evaluation' | 'notice' | 'for' | 'group-wait';
@@ -27,7 +28,7 @@ export interface AlertDelay {
   readonly toldAtUs: number;
   /** Empty while it is not known. */
   readonly receiver: string;
-  readonly hasReader: boolean;
+  readonly delivery: NoticeDelivery;
   readonly isMuted: boolean;
 }
 
@@ -87,7 +88,7 @@ export function alertDelayOf(
     waits,
     toldAtUs: notice?.toldAtUs ?? Number.POSITIVE_INFINITY,
     receiver: notice?.receiver ?? '',
-    hasReader: notice?.hasReader ?? false,
+    delivery: notice?.delivery ?? 'none',
     isMuted: notice?.isMuted ?? false,
   };
 }

@@ -1,5 +1,5 @@
 /** The outage as Prometheus sees it: scrapes, series and alerts. */
-import { BellRing, ChartLine, PackageOpen } from 'lucide-react';
+import { BellOff, BellRing, ChartLine, PackageOpen } from 'lucide-react';
 import type { MetricSeries, MetricsRule } from '../../../../protocol/addons/metrics.ts';
 import { ChartLabel } from '../../../diagram/svg-text.tsx';
 import { Button } from '../../../kit/button.tsx';
@@ -135,10 +135,11 @@ function NotificationStatus({ delay, us }: { readonly delay: AlertDelay | null; 
   const t = useText();
   if (delay === null) return null;
   if (delay.toldAtUs > us) return <p>{t('outage.notYet')}</p>;
+  const Bell = delay.delivery === 'failed' ? BellOff : BellRing;
   return (
     <p className={css.told}>
-      <BellRing size={14} strokeWidth={1.75} aria-hidden />
-      {t(delay.hasReader ? 'outage.told' : 'outage.told.nobody', {
+      <Bell size={14} strokeWidth={1.75} aria-hidden />
+      {t(`outage.told.${delay.delivery}`, {
         time: formatDuration(delay.toldAtUs),
         receiver: delay.receiver,
       })}

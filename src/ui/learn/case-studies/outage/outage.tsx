@@ -107,6 +107,13 @@ function ObserverRows({ known }: { readonly known: OutageData }) {
   );
 }
 
+const HEADLINES = {
+  none: 'outage.answer.routed',
+  unsimulated: 'outage.answer.routed',
+  webhook: 'outage.answer',
+  failed: 'outage.answer.failed',
+} as const;
+
 /** The time from the failure to the notification, or the alert's state so far. */
 function headline(
   t: Translate,
@@ -116,7 +123,7 @@ function headline(
 ): string {
   if (answer === undefined) return t('metrics.asking');
   if (delay !== null && Number.isFinite(delay.toldAtUs))
-    return t(delay.hasReader ? 'outage.answer' : 'outage.answer.routed', {
+    return t(HEADLINES[delay.delivery], {
       time: formatDuration(delay.toldAtUs - sinceUs),
     });
   const time = formatDuration(Math.floor(Math.max(0, us - sinceUs) / 1_000_000) * 1_000_000);

@@ -23,6 +23,8 @@ export interface Group {
   /** By fingerprint, as they came last. */
   readonly alerts: ReadonlyMap<string, Alert>;
   readonly hasFlushed: boolean;
+  /** The last attempt to notify a webhook failed. */
+  readonly isFailing: boolean;
   /** When it is looked at next. */
   readonly dueAtMs: number;
 }
@@ -45,11 +47,15 @@ export function withAlert(group: Group | undefined, route: Route, alert: Alert, 
       labels: groupLabels(route, alert.labels),
       alerts: new Map([[alert.fingerprint, alert]]),
       hasFlushed: false,
+      isFailing: false,
       dueAtMs: isOld ? nowMs : nowMs + route.groupWaitInMs,
     };
   const alerts = new Map(group.alerts).set(alert.fingerprint, alert);
   return { ...group, alerts, dueAtMs: !group.hasFlushed && isOld ? nowMs : group.dueAtMs };
 }
+
+export const notificationLogKey = ({ key, route }: Group, webhookIndex: number): string =>
+  `${route.receiver}/webhook[${webhookIndex}] ${key}`;
 
 /** What one receiver was told of a group last. */
 export interface NotificationLogEntry {

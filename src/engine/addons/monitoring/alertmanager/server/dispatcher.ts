@@ -10,6 +10,7 @@ import { type Alert, isResolved, mergeAlerts } from '../alerts/alert.ts';
 import {
   type Group,
   groupKey,
+  notificationLogKey,
   notificationReasonOf,
   routesFor,
   splitByResolved,
@@ -130,20 +131,27 @@ function send(
     : onWebhookResponse(options, posted.state, posted.result, context);
 }
 
+function withAttempt(state: AlertmanagerState, key: string, isFailing: boolean): AlertmanagerState {
+  const group = state.groups.get(key);
+  return group ? { ...state, groups: state.groups.with(key, { ...group, isFailing }) } : state;
+}
+
 /** A webhook has answered, or could not be reached. */
 export function onWebhookResponse(
   options: AlertmanagerOptions,
-  state: AlertmanagerState,
+  before: AlertmanagerState,
   { id, reply }: WebResult,
   context: Context,
 ): AlertmanagerState {
-  const sending = state.sendings.get(id);
-  if (sending === undefined) return state;
+  const sending = before.sendings.get(id);
+  if (sending === undefined) return before;
   const nowMs = nowMsOf(context);
   const code = 'response' in reply ? reply.response.code : 0;
   const { group, receiver, told, alerts, url, tries, untilMs } = sending;
+  const isAccepted = code >= 200 && code < 300;
+  const state = withAttempt(before, group, !isAccepted);
   const done = { ...state, sendings: state.sendings.without(id) };
-  if (code >= 200 && code < 300) {
+  if (isAccepted) {
     const noted = { ...done, told: done.told.with(receiver, told) };
     const isLast = [...noted.sendings.values()].every((other) => other.group !== group);
     return isLast ? forget(noted, group, alerts, nowMs) : noted;
@@ -221,7 +229,7 @@ function dueFor(
   nowMs: number,
 ): Due | undefined {
   const { key, route } = group;
-  const receiver = `${route.receiver}/webhook[${index}] ${key}`;
+  const receiver = notificationLogKey(group, index);
   const told = { ...splitByResolved(heard, nowMs), atMs: nowMs };
   const last = state.told.get(receiver);
   const reason = notificationReasonOf(last, told, webhook.sendsResolved, route.repeatIntervalInMs, nowMs);

@@ -1,7 +1,7 @@
 /** What a page draws of the server: alerts with who is told of them, and when. */
-import type { MetricsNotice } from '../../../../../protocol/addons/metrics.ts';
-import { isResolved } from '../alerts/alert.ts';
-import type { Group } from '../alerts/grouping.ts';
+import type { MetricsNotice, NoticeDelivery } from '../../../../../protocol/addons/metrics.ts';
+import { type Alert, isResolved } from '../alerts/alert.ts';
+import { type Group, notificationLogKey } from '../alerts/grouping.ts';
 import { unmutedAlerts } from './dispatcher.ts';
 import type { AlertmanagerState } from './types.ts';
 
@@ -13,6 +13,15 @@ function notifiedAtMs({ dueAtMs, hasFlushed, route }: Group, startsAtMs: number)
   return dueAtMs - route.groupIntervalInMs * Math.floor((dueAtMs - startsAtMs) / route.groupIntervalInMs);
 }
 
+function deliveryOf({ config, told }: AlertmanagerState, group: Group, alert: Alert): NoticeDelivery {
+  const { webhooks = [], others = [] } = config.receivers.get(group.route.receiver) ?? {};
+  if (webhooks.length === 0) return others.length > 0 ? 'unsimulated' : 'none';
+  const isAccepted = webhooks.some((_, i) =>
+    told.get(notificationLogKey(group, i))?.firing.includes(alert.fingerprint),
+  );
+  return group.isFailing && !isAccepted ? 'failed' : 'webhook';
+}
+
 /** Alerts that fire, by group. Times are virtual microseconds. */
 export function noticesOf(state: AlertmanagerState, atUs: number): readonly MetricsNotice[] {
   const nowMs = state.epochMs + Math.floor(atUs / 1000);
@@ -20,7 +29,6 @@ export function noticesOf(state: AlertmanagerState, atUs: number): readonly Metr
   const notices: MetricsNotice[] = [];
   for (const group of state.groups.values()) {
     const { route } = group;
-    const { webhooks = [], others = [] } = state.config.receivers.get(route.receiver) ?? {};
     const active = [...group.alerts.values()].filter((alert) => !isResolved(alert, nowMs));
     const heard = new Set(unmutedAlerts(state, active, nowMs));
     for (const alert of active) {
@@ -28,7 +36,7 @@ export function noticesOf(state: AlertmanagerState, atUs: number): readonly Metr
       notices.push({
         labels: alert.labels,
         receiver: route.receiver,
-        hasReader: webhooks.length + others.length > 0,
+        delivery: deliveryOf(state, group, alert),
         isMuted: !heard.has(alert),
         startsAtUs: usOf(alert.startsAtMs),
         toldAtUs: usOf(notifiedAtMs(group, alert.startsAtMs)),
