@@ -114,6 +114,9 @@ export function ActionsButton({
 
 const MENU_WIDTH = 230;
 
+const edgeAnchor = (y: number, height: number): DOMRect =>
+  new DOMRect(window.innerWidth - MENU_WIDTH, y, 0, height);
+
 /** Beside the card that has the subject, so that the preview stays in sight. Without room, at the window's edge. */
 function anchorOf(root: HTMLElement, shape: Element | null): DOMRect {
   const { x, y, width, height, right } = (
@@ -122,9 +125,7 @@ function anchorOf(root: HTMLElement, shape: Element | null): DOMRect {
     root
   ).getBoundingClientRect();
   const hasRoom = Math.max(x, window.innerWidth - right) >= MENU_WIDTH;
-  return hasRoom
-    ? new DOMRect(x, y, width, height)
-    : new DOMRect(window.innerWidth - MENU_WIDTH, y, 0, height);
+  return hasRoom ? new DOMRect(x, y, width, height) : edgeAnchor(y, height);
 }
 
 export function SceneMenu({
@@ -148,6 +149,10 @@ export function SceneMenu({
     ];
     const found = shapes.find((one) => one === document.activeElement) ?? shapes.at(-1) ?? null;
     const [box, { bottom }] = [anchorOf(root, found), root.getBoundingClientRect()];
+    const windowWidth = window.innerWidth;
+    // After a tablet has been turned, the place where it opened may be off screen.
+    const currentBox = () =>
+      window.innerWidth === windowWidth ? box : edgeAnchor(window.innerHeight / 2, 0);
     /* The command line below the canvas must stay visible. */
     return {
       shape: found,
@@ -155,7 +160,7 @@ export function SceneMenu({
         found?.closest('[data-id="etcd"]') && box.x >= MENU_WIDTH && box.width > 0
           ? ('left' as const)
           : ('right' as const),
-      anchor: { current: { getBoundingClientRect: () => box } },
+      anchor: { current: { getBoundingClientRect: currentBox } },
       padding: { top: 52, bottom: Math.min(110, window.innerHeight - bottom) },
     };
   });
