@@ -20,7 +20,7 @@ import { federationSourceOf } from './federation-source.ts';
 import type { ComponentKind } from './model/components.ts';
 import { openArchitecture } from './open-architecture.ts';
 import { SAMPLE_APP_KEY } from './sample-app.ts';
-import { stepArchitecture } from './stepping.ts';
+import { isAtMapEnd, stepArchitecture } from './stepping.ts';
 import { TOUR, TOUR_CHAPTERS } from './tour.ts';
 import { useStoryline } from './use-clip.ts';
 
@@ -97,7 +97,7 @@ function StepButtons() {
   const { steps } = useStoryline();
   const [count, unnumbered] = [steps.length, Number(steps[0]?.isIntroduction === true)];
   const isFirst = tour === null ? layer === 'overview' : tour === 0;
-  const isLast = tour === null && layer === MAP_LAYERS.at(-1) && stop >= count;
+  const isLast = isAtMapEnd(session);
   return (
     <div className={css.buttons}>
       {tour === null ? (

@@ -18,6 +18,13 @@ export function hasArchitectureStep(session: Session, direction: 1 | -1): boolea
   return next >= 0 && next <= count;
 }
 
+/** Whether Next has nowhere to go: after the last layer's path, or while that path is still being simulated. */
+export function isAtMapEnd(session: Session): boolean {
+  const { state } = session;
+  const isLastLayer = tourOf(state) === null && layerOf(state) === MAP_LAYERS.at(-1);
+  return isArchitectureAlone(state) && isLastLayer && !hasArchitectureStep(session, 1);
+}
+
 /** After the tour comes the overview, and after a layer the next one. Returns false in other views. */
 export function stepArchitecture(session: Session, direction: 1 | -1): boolean {
   const { state } = session;

@@ -1,6 +1,7 @@
 /** The caption below the map while presenting, with the steps and the touch buttons. */
 import { Ellipsis, Play, Split } from 'lucide-react';
 import { useArchitectureCaption } from '../../architecture/caption.ts';
+import { isAtMapEnd } from '../../architecture/stepping.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useCurrentLesson } from '../../lesson-state/current-lesson.ts';
 import { startDetour } from '../../lesson-state/detour.ts';
@@ -116,6 +117,13 @@ function useLectureEnd({ session }: PresenterController) {
   return { onClick: end, children: t('playlist.end') };
 }
 
+function useMapEnd({ session }: PresenterController) {
+  const t = useText();
+  const run = useActiveRun();
+  const isAtEnd = useSessionState(() => isAtMapEnd(session));
+  return run === null && isAtEnd ? { disabled: true, children: t('shell.next') } : undefined;
+}
+
 function Buttons({ controller }: { readonly controller: PresenterController }) {
   const t = useText();
   const run = useActiveRun();
@@ -133,6 +141,7 @@ function Buttons({ controller }: { readonly controller: PresenterController }) {
   );
   const lessonEnd = useLessonEnd(controller);
   const lectureEnd = useLectureEnd(controller);
+  const mapEnd = useMapEnd(controller);
   const onStep = (direction: 1 | -1) => presenterCommands[direction === 1 ? 'next' : 'back'].run(controller);
   const first = { icon: Play, onClick: () => onStep(1), children: t('shell.runPod') };
   return (
@@ -154,7 +163,7 @@ function Buttons({ controller }: { readonly controller: PresenterController }) {
         onStep={onStep}
         isPlain={hasOwnSteps}
         isAlone={isFirst}
-        instead={isFirst ? first : (lessonEnd ?? lectureEnd)}
+        instead={isFirst ? first : (lessonEnd ?? lectureEnd ?? mapEnd)}
       />
     </>
   );
