@@ -1,8 +1,8 @@
 /** Random walks through the page, and planted faults that prove their checks. See walk/README.md. */
-import { expect, test } from '@playwright/test';
+import { expect, type Page, test } from '@playwright/test';
 import { check, type Memory } from './walk/checks.ts';
 import { makeMove, type Move } from './walk/moves.ts';
-import { openPage } from './walk/page.ts';
+import { openPage, type Setup } from './walk/page.ts';
 import { shrink } from './walk/shrink.ts';
 import { walkSeed } from './walk/walk.ts';
 
@@ -27,6 +27,76 @@ for (const { seed, moveCount, tag } of WALKS)
       expect(failures, `To shrink it: npm run walk -- ${seed} --moves ${moveCount}`).toEqual([]);
     },
   );
+
+interface PastFault extends Pick<Setup, 'size' | 'entrance'> {
+  readonly name: string;
+  /** Opens what was at fault. Unlike a walk's click, it fails if its control is missing. */
+  readonly open: (page: Page) => Promise<void>;
+  readonly thenMove?: Move;
+}
+
+const PAST_FAULTS: readonly PastFault[] = [
+  {
+    name: 'a menu stays on screen when the window gets narrower',
+    size: '1280x720',
+    entrance: '/?mode=playground',
+    open: async (page) => {
+      await page.getByRole('button', { name: /^kube-scheduler/ }).click();
+      await page.locator('[data-actions-menu]').waitFor();
+    },
+    thenMove: { kind: 'resize', size: '768x1024' },
+  },
+  {
+    name: 'on a phone, the map’s toolbar has room above the Evidence panel',
+    size: '390x844',
+    entrance: '/?view=architecture',
+    open: async (page) => {
+      await page.getByRole('radio', { name: 'Federation' }).click();
+      await page.locator('[data-focus^="evidence:"]').first().dispatchEvent('click');
+      await page.locator('[data-evidence-panel]').waitFor();
+    },
+  },
+  {
+    name: 'in Present, Next is disabled at the end of the map’s last layer',
+    size: '1366x768',
+    entrance: '/?view=architecture',
+    open: async (page) => {
+      const next = page.getByRole('button', { name: 'Next' });
+      await page.getByRole('button', { name: 'Present' }).click();
+      await page.getByRole('radio', { name: 'Federation' }).click();
+      await page.getByText('Karmada is just another API client').first().waitFor();
+      await expect(next).toBeEnabled();
+      await expect(async () => {
+        await page.keyboard.press('PageDown');
+        expect(await next.isDisabled()).toBe(true);
+      }).toPass({ intervals: [100], timeout: 60_000 });
+    },
+  },
+  {
+    name: 'a lab’s Evidence panel fits a wide window',
+    size: '1920x1080',
+    entrance: '/?lab=canary-release&seed=1',
+    open: async (page) => {
+      await page
+        .getByRole('button', { name: /^kubelet, / })
+        .nth(1)
+        .click();
+      await expect(page.locator('[data-evidence-panel]')).toBeInViewport({ ratio: 0.99 });
+    },
+  },
+];
+
+for (const { name, size, entrance, open, thenMove } of PAST_FAULTS)
+  test(name, { tag: '@full' }, async ({ browser, baseURL }) => {
+    const setup = { size, entrance, locale: 'en', theme: 'light', cpuSlowdown: 1 } as const;
+    const walkPage = await openPage(browser, String(baseURL), setup);
+    const memory: Memory = { work: [], screenWithNext: undefined };
+    expect(await check(walkPage, undefined, memory)).toEqual([]);
+    await open(walkPage.page);
+    if (thenMove !== undefined) await makeMove(walkPage, thenMove);
+    expect(await check(walkPage, thenMove, memory)).toEqual([]);
+    await walkPage.page.context().close();
+  });
 
 test('shrinking keeps only the moves that a failure needs', async () => {
   const failsAfter = async (moves: readonly string[]) =>
