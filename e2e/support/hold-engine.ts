@@ -8,12 +8,4 @@ export async function holdFiles(page: Page, pattern: RegExp): Promise<() => void
   return release;
 }
 
-/** The page gives up on a poster that arrives late. On a busy machine, that would leave a test nothing to see. */
-function waitForPreparedFiles(): void {
-  AbortSignal.timeout = () => new AbortController().signal;
-}
-
-export async function holdEngine(page: Page): Promise<() => void> {
-  await page.context().addInitScript(waitForPreparedFiles);
-  return holdFiles(page, /\/worker-[^/]*\.js$/);
-}
+export const holdEngine = (page: Page): Promise<() => void> => holdFiles(page, /\/worker-[^/]*\.js$/);

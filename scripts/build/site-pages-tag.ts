@@ -7,8 +7,9 @@ export const SITE_PAGES = ['manual', 'lessons'] as const;
 export const sitePagesTag = (pages: readonly string[]): string =>
   `<meta name="site-pages" content="${pages.join(' ')}">`;
 
+/** The tag precedes the scripts, because an async one reads it and may run before the head has been parsed. */
 export const withSitePages = (html: string, pages: readonly string[]): string =>
-  html.replace(/<meta name="site-pages"[^>]*>/, '').replace('</head>', `${sitePagesTag(pages)}</head>`);
+  html.replace(/<meta name="site-pages"[^>]*>/, '').replace(/(?=<script|<\/head>)/, sitePagesTag(pages));
 
 /** For static hosts: lists the pages that `dist` has now. Our own server looks for them on each request instead. */
 export function writeSitePagesTag(dist: string, written?: (typeof SITE_PAGES)[number]): void {
