@@ -1,3 +1,4 @@
+import { memoizeByIdentity } from '../../base/collections/memo.ts';
 import { EVICTION_MEMORY_IN_BYTES, type NodeAmounts } from '../../kube/pods/node-resources.ts';
 import type { AddOnName } from '../../protocol/presets.ts';
 import type { Taint } from '../../kube/types/node.ts';
@@ -166,16 +167,18 @@ export function federationTopology(count: number, settings: Partial<Topology>): 
 const SPARES_MAX = 100;
 
 /** Machines that a world of one cluster does not have yet, by the names that follow those it has. */
-export function spareNodesOf({ nodes, network, isKubeadm }: Topology): readonly NodeSpec[] {
-  if (network !== undefined) return [];
-  const own = isKubeadm ? nodes.filter(({ taints = [] }) => taints.length > 0).length : 0;
-  const count = nodes.length - own;
-  const names = new Set(nodes.map(({ name }) => name));
-  return topologyOf(count + SPARES_MAX)
-    .nodes.slice(count)
-    .map((node, i) => ({ ...node, podCidr: rangeOf(nodes.length + i + (isKubeadm ? 0 : 1)) }))
-    .filter(({ name }) => !names.has(name));
-}
+export const spareNodesOf = memoizeByIdentity(
+  ({ nodes, network, isKubeadm }: Topology): readonly NodeSpec[] => {
+    if (network !== undefined) return [];
+    const own = isKubeadm ? nodes.filter(({ taints = [] }) => taints.length > 0).length : 0;
+    const count = nodes.length - own;
+    const names = new Set(nodes.map(({ name }) => name));
+    return topologyOf(count + SPARES_MAX)
+      .nodes.slice(count)
+      .map((node, i) => ({ ...node, podCidr: rangeOf(nodes.length + i + (isKubeadm ? 0 : 1)) }))
+      .filter(({ name }) => !names.has(name));
+  },
+);
 
 /** Whether kube-proxy is a DaemonSet and not a systemd unit. */
 export const hasKubeProxyPods = ({ isKubeadm, isLegacy, backing }: Topology): boolean =>

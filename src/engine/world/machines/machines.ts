@@ -1,4 +1,5 @@
 /** The machines of a world as somebody finds them who logs in: who runs there, under which names, and what lies on the disk. Nothing is looked up before that. */
+import { memoizeByIdentity } from '../../../base/collections/memo.ts';
 import { lookupTable } from '../../../base/lookup.ts';
 import type { PartId, PartKind } from '../../../protocol/ids.ts';
 import type { ClusterAddresses } from '../../os/kubeconfig-file.ts';
@@ -25,13 +26,13 @@ const PROCESSES: Readonly<Partial<Record<PartKind, string>>> = {
 const RUNTIMES: Readonly<Record<string, string>> = lookupTable({ dockerd: 'docker', 'cri-o': 'crio' });
 
 /** Names and addresses of all machines. Those of the control plane have the first addresses, whether or not they are nodes. */
-function addressesOf(topology: Topology): ReadonlyMap<string, string> {
+const addressesOf = memoizeByIdentity((topology: Topology): ReadonlyMap<string, string> => {
   const { controlPlanes, nodes } = topology;
   return new Map<string, string>([
     ...controlPlanes.map((name, i) => [name, `192.0.2.${i + 1}`] as const),
     ...[...nodes, ...spareNodesOf(topology)].map(({ name, address }) => [name, address] as const),
   ]);
-}
+});
 
 export function clusterAddressesOf(topology: Topology): ClusterAddresses {
   return { machines: addressesOf(topology), apiservers: apiAddressesOf(topology) };

@@ -1,4 +1,5 @@
 /** The ways between nodes: each node's kernel knows where the Pods of all others are, as a routed Pod network has it. */
+import { memoizeByIdentity } from '../../../base/collections/memo.ts';
 import { numberOfIp, parseIp } from '../../../kube/notation/ip-address.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import { browserIn } from '../add-ons.ts';
@@ -27,7 +28,7 @@ const numberOf = (address: string): number | undefined => {
 };
 
 /** Routes an address to the kernel of the node that has it or its /24 Pod range, or to an add-on's browser. */
-export function routesOf(topology: Topology): (address: string) => PartId | undefined {
+export const routesOf = memoizeByIdentity((topology: Topology): ((address: string) => PartId | undefined) => {
   const nodes = [...topology.nodes, ...spareNodesOf(topology)];
   const hosts = new Map<string, PartId>(nodes.map((node) => [node.address, kernelOf(node)] as const));
   const browser = browserIn(topology);
@@ -41,7 +42,7 @@ export function routesOf(topology: Topology): (address: string) => PartId | unde
     const number = numberOf(address);
     return number === undefined ? undefined : ranges.get(number >>> HOST_BITS);
   };
-}
+});
 
 /** What people outside reach: the nodes' own addresses, and none of a Pod or a Service. */
 export function externalRoutesOf(topology: Topology): (address: string) => PartId | undefined {
