@@ -37,7 +37,7 @@ interface PastFault extends Pick<Setup, 'size' | 'entrance'> {
 
 const PAST_FAULTS: readonly PastFault[] = [
   {
-    name: 'a menu stays on screen when the window gets narrower',
+    name: 'no menu is left off screen when the window gets narrower',
     size: '1280x720',
     entrance: '/?mode=playground',
     open: async (page) => {

@@ -1,7 +1,7 @@
 /** The actions of an object or a component: beside its shape on the scene, or behind a button elsewhere. */
 import { ChevronDown, Info } from 'lucide-react';
 import { Popover as Radix } from 'radix-ui';
-import { type KeyboardEvent, useState } from 'react';
+import { type KeyboardEvent, useEffect, useEffectEvent, useState } from 'react';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { ActionOutcome } from '../../../protocol/preview.ts';
 import { Button } from '../../kit/button.tsx';
@@ -114,9 +114,6 @@ export function ActionsButton({
 
 const MENU_WIDTH = 230;
 
-const edgeAnchor = (y: number, height: number): DOMRect =>
-  new DOMRect(window.innerWidth - MENU_WIDTH, y, 0, height);
-
 /** Beside the card that has the subject, so that the preview stays in sight. Without room, at the window's edge. */
 function anchorOf(root: HTMLElement, shape: Element | null): DOMRect {
   const { x, y, width, height, right } = (
@@ -125,7 +122,22 @@ function anchorOf(root: HTMLElement, shape: Element | null): DOMRect {
     root
   ).getBoundingClientRect();
   const hasRoom = Math.max(x, window.innerWidth - right) >= MENU_WIDTH;
-  return hasRoom ? new DOMRect(x, y, width, height) : edgeAnchor(y, height);
+  return hasRoom
+    ? new DOMRect(x, y, width, height)
+    : new DOMRect(window.innerWidth - MENU_WIDTH, y, 0, height);
+}
+
+/** Ignores the height, which a screen keyboard changes too. */
+function useOnWidthChange(listener: () => void): void {
+  const notify = useEffectEvent(listener);
+  useEffect(() => {
+    const width = window.innerWidth;
+    const onResize = () => {
+      if (window.innerWidth !== width) notify();
+    };
+    window.addEventListener('resize', onResize);
+    return () => window.removeEventListener('resize', onResize);
+  }, []);
 }
 
 export function SceneMenu({
@@ -149,10 +161,6 @@ export function SceneMenu({
     ];
     const found = shapes.find((one) => one === document.activeElement) ?? shapes.at(-1) ?? null;
     const [box, { bottom }] = [anchorOf(root, found), root.getBoundingClientRect()];
-    const windowWidth = window.innerWidth;
-    // After a tablet has been turned, the place where it opened may be off screen.
-    const currentBox = () =>
-      window.innerWidth === windowWidth ? box : edgeAnchor(window.innerHeight / 2, 0);
     /* The command line below the canvas must stay visible. */
     return {
       shape: found,
@@ -160,7 +168,7 @@ export function SceneMenu({
         found?.closest('[data-id="etcd"]') && box.x >= MENU_WIDTH && box.width > 0
           ? ('left' as const)
           : ('right' as const),
-      anchor: { current: { getBoundingClientRect: currentBox } },
+      anchor: { current: { getBoundingClientRect: () => box } },
       padding: { top: 52, bottom: Math.min(110, window.innerHeight - bottom) },
     };
   });
@@ -168,6 +176,8 @@ export function SceneMenu({
     (shape?.isConnected ? shape : root).focus({ preventScroll: true });
     closeCard(session);
   };
+  // When a tablet is turned, the subject moves away from the menu.
+  useOnWidthChange(close);
   return (
     <Radix.Root open>
       <Radix.Anchor virtualRef={anchor} />
