@@ -32,7 +32,7 @@ import { useFitted } from '../canvas/evidence/use-fitted.ts';
 import { useHeightAboveSheet } from '../canvas/evidence/use-height-above-sheet.ts';
 import { detailZoomOf, useViewing, zoomStepOf } from '../canvas/use-viewing.ts';
 import { useReplacedFrame } from '../canvas/use-wall-glide.ts';
-import { arrangementOf } from '../pictures/cluster/layout/cluster-places.ts';
+import { arrangementOf, reachesCorner } from '../pictures/cluster/layout/cluster-places.ts';
 import { ControlSlots } from '../canvas/overlays/control-slots.tsx';
 import { isDrawnStep, isStageStep } from '../story/stage-step.ts';
 import css from '../canvas/stage.module.css';
@@ -190,6 +190,7 @@ function Flow({
         <Picture {...{ shown, story, actions, visible, replaced, onSelectedAt }} />
       </FlowCanvas>
       <Cover shown={shown} viewport={fitted} zoom={room.zoom} />
+      {reachesCorner(held, zoom) && <span hidden data-corner-taken />}
       {canAct && <HandsOnLayer {...{ viewing, outcome }} />}
       {camera.isMoved && shown.cards.cards.size > 0 && <Minimap layout={shown.cards} extent={extent} />}
       {!isStill && !isCompared && <Controls {...{ shown, camera, isFixed }} />}

@@ -161,6 +161,18 @@ const trafficRow = ({ traffic }: ClusterPose, scale: Scale, width: number): Box 
     id: 'traffic',
   };
 
+/** Of the labelled buttons that send and stop requests. */
+const CORNER_WIDTH = 260;
+
+/** Whether the row of Services reaches the bottom left corner, where those buttons are. */
+export function reachesCorner(frame: Pick<Placed, 'items'> | undefined, zoom: number): boolean {
+  const items = frame?.items ?? [];
+  const top = items.find(({ id }) => id === 'traffic')?.rect.y ?? Number.POSITIVE_INFINITY;
+  return items.some(
+    ({ paint, rect: { x, y } }) => paint !== undefined && y >= top && x < CORNER_WIDTH * zoom,
+  );
+}
+
 /** Of the height of the stacked arrangement. */
 function planeShareOf({ nodes, etcd, isDirected }: ClusterPose): number {
   if (nodes.length === 0) return 1;
