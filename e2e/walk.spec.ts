@@ -73,6 +73,26 @@ const PAST_FAULTS: readonly PastFault[] = [
     },
   },
   {
+    name: 'in Present, a long notice does not widen a tablet’s page',
+    size: '768x1024',
+    entrance: '/#intro',
+    open: async (page) => {
+      await page.getByRole('button', { name: 'Present' }).click();
+      await page.locator('[data-for-presenter]').waitFor();
+      await expect(page.getByRole('button', { name: 'Add node' })).toBeInViewport({ ratio: 0.99 });
+    },
+  },
+  {
+    name: 'on a tablet, the traffic buttons leave a full row of Services uncovered',
+    size: '768x1024',
+    entrance: '/?view=architecture',
+    open: async (page) => {
+      await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
+      await page.getByRole('button', { name: 'Stop', exact: true }).waitFor();
+      await page.getByRole('button', { name: 'Show all Services' }).click();
+    },
+  },
+  {
     name: 'a lab’s Evidence panel fits a wide window',
     size: '1920x1080',
     entrance: '/?lab=canary-release&seed=1',
@@ -143,6 +163,12 @@ test('each check of the walk finds a planted fault', async ({ browser, baseURL }
         '.box { position: fixed; inset: 0 auto auto 0; width: 140px; height: 48px; z-index: 99; background: red }',
       ),
     ).toEqual(['text covered: (brand) by (box)']);
+  });
+
+  await test.step('width', async () => {
+    expect(
+      await kindsWithStyle('#root::after { content: ""; display: block; width: 120vw; height: 1px }'),
+    ).toEqual(['width: the page is wider than the window']);
   });
 
   await test.step('focus', async () => {

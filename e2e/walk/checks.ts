@@ -52,10 +52,20 @@ async function arrowFaults(page: Page): Promise<readonly Fault[]> {
   return heads.map((at) => ({ kind: 'wire: an arrow points at nothing', detail: `at ${at}` }));
 }
 
+/** The text check cannot see what lies wholly outside the window. */
+async function widthFaults(page: Page): Promise<readonly Fault[]> {
+  const excess = await page.evaluate(() => document.body.scrollWidth - document.body.clientWidth);
+  return excess > 1 ? [{ kind: 'width: the page is wider than the window', detail: `by ${excess} px` }] : [];
+}
+
 /** A motion may pause before it goes on, so a fault of the picture counts only if it is still there some frames later. */
 async function pictureFaults(walkPage: WalkPage): Promise<readonly Fault[]> {
   const { page } = walkPage;
-  const read = async () => [...(await textFaults(page)), ...(await arrowFaults(page))];
+  const read = async () => [
+    ...(await textFaults(page)),
+    ...(await widthFaults(page)),
+    ...(await arrowFaults(page)),
+  ];
   const first = await read();
   if (first.length === 0) return [];
   await page.evaluate(async () => {
