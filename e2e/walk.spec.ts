@@ -93,17 +93,29 @@ const PAST_FAULTS: readonly PastFault[] = [
     },
   },
   {
-    name: 'a lab’s Evidence panel fits a wide window',
-    size: '1920x1080',
-    entrance: '/?lab=canary-release&seed=1',
+    name: 'on a phone, the top bar has room for the way back to a lesson',
+    size: '390x844',
+    entrance: '/#just-a-client:2',
     open: async (page) => {
-      await page
-        .getByRole('button', { name: /^kubelet, / })
-        .nth(1)
-        .click();
-      await expect(page.locator('[data-evidence-panel]')).toBeInViewport({ ratio: 0.99 });
+      await page.getByRole('banner').getByRole('button', { name: 'More' }).click();
+      await page.getByRole('menuitem', { name: 'Playground' }).click();
+      await page.getByRole('banner').getByRole('button', { name: 'Back to the lesson' }).waitFor();
     },
   },
+  ...(['1366x768', '1920x1080'] as const).map(
+    (size): PastFault => ({
+      name: `a lab’s Evidence panel and terminal fit ${size}`,
+      size,
+      entrance: '/?lab=canary-release&seed=1',
+      open: async (page) => {
+        await page
+          .getByRole('button', { name: /^kubelet, / })
+          .nth(1)
+          .click();
+        await expect(page.locator('[data-evidence-panel]')).toBeInViewport({ ratio: 0.99 });
+      },
+    }),
+  ),
 ];
 
 for (const { name, size, entrance, open, thenMove } of PAST_FAULTS)
