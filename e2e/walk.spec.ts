@@ -102,6 +102,23 @@ const PAST_FAULTS: readonly PastFault[] = [
       await page.getByRole('banner').getByRole('button', { name: 'Back to the lesson' }).waitFor();
     },
   },
+  {
+    name: 'Compare runtimes opens the comparison, and covers no node',
+    size: '1280x720',
+    entrance: '/?mode=playground',
+    open: async (page) => {
+      const button = page
+        .getByRole('group', { name: 'Zoom' })
+        .getByRole('button', { name: 'Compare runtimes' });
+      await page.evaluate(() => window.__orrery.changeWorld('standard+runtimes'));
+      await button.click();
+      await expect
+        .poll(() => page.evaluate(() => window.__orrery.state.canvas))
+        .toMatchObject({ kind: 'inside', part: 'runtimes' });
+      await page.keyboard.press('Escape');
+      await button.waitFor();
+    },
+  },
   ...(['1366x768', '1920x1080'] as const).map(
     (size): PastFault => ({
       name: `a lab’s Evidence panel and terminal fit ${size}`,

@@ -1,24 +1,26 @@
 /** The map button that opens the comparison of container runtimes. */
 import { Columns4 } from 'lucide-react';
-import { Button } from '../../kit/button.tsx';
+import { createPortal } from 'react-dom';
+import { SceneToolButton } from '../../canvas/input/scene-tool-button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { useSlot } from '../../kit/slot.tsx';
 import { setInside } from '../../session/change-canvas.ts';
 import { useSession } from '../../session/hooks.ts';
-import css from './compare-runtimes-button.module.css';
 import '../frame/texts.ts';
 
-/** On the map of a world that shows them: leads to the ways from kubelets to containers. */
+/** A picture without zoom buttons has no room for it. There, a runtime's inside view leads to the comparison. */
 export function CompareRuntimesButton() {
   const t = useText();
   const session = useSession();
-  return (
-    <Button
-      className={css.corner}
+  const slot = useSlot('control:beside-zoom');
+  if (slot === undefined) return null;
+  return createPortal(
+    <SceneToolButton
       icon={Columns4}
-      title={t('xray.roads.open.why')}
+      label={t('xray.roads.open')}
+      hint={t('xray.roads.open.why')}
       onClick={() => setInside(session, { part: 'runtimes' })}
-    >
-      {t('xray.roads.open')}
-    </Button>
+    />,
+    slot,
   );
 }

@@ -2,7 +2,7 @@ import './texts.ts';
 import { Eye } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
-import { Button, IconButton } from '../../../kit/button.tsx';
+import { SceneToolButton } from '../../../canvas/input/scene-tool-button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { useSlot } from '../../../kit/slot.tsx';
 import { isCloseUp } from '../../../session/canvas.ts';
@@ -50,17 +50,11 @@ export function OutageButton() {
   const hasLogs = useHasElasticsearch();
   const isBroken = useThrottledAtPlayhead((trace, us) => outageAt(trace, us) !== null);
   const slot = useSlot('control:beside-zoom');
-  const hasToolbar = useSlot('canvas-tools') !== undefined;
   useOpensByItself(isBroken);
   if (!isBroken || !(hasMetrics || hasLogs)) return null;
   const open = () => setInside(session, { part: 'outage' });
-  // Over the picture, the zoom buttons leave room for an icon only.
-  const button = hasToolbar ? (
-    <Button look="quiet" icon={Eye} aria-label={t('outage.open')} title={t('outage.open.why')} onClick={open}>
-      <span className={css.label}>{t('outage.open')}</span>
-    </Button>
-  ) : (
-    <IconButton icon={Eye} label={t('outage.open')} onClick={open} />
+  const button = (
+    <SceneToolButton icon={Eye} label={t('outage.open')} hint={t('outage.open.why')} onClick={open} />
   );
   return slot === undefined ? <div className={css.corner}>{button}</div> : createPortal(button, slot);
 }
