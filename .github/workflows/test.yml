@@ -37,7 +37,7 @@ jobs:
         if: matrix.shard == 1
         run: sudo apt-get update && sudo apt-get install -y webkit2gtk-driver xvfb
       - run: npm test -- --shard ${{ matrix.shard }}/3
-      - run: npm run test:rest -- --shard ${{ matrix.shard }}/3
+      - run: npm run test:rest -- --slow --shard ${{ matrix.shard }}/3
       - name: Upload Playwright traces
         if: failure()
         uses: actions/upload-artifact@v7

@@ -9,6 +9,7 @@ import { conformance, conformanceTally } from './conformance.ts';
 import type { Unit } from './input-hash.ts';
 import { NODE_FLAGS } from './node-flags.ts';
 import { type Passes, runChanged, type UnitResults } from './run-changed.ts';
+import { SLOW_TESTS } from './slow-tests.ts';
 import { type Outcome, runStep, runSteps, type Step } from './steps.ts';
 import {
   failureOf,
@@ -20,8 +21,8 @@ import {
   vitestTally,
 } from './tally.ts';
 import { cacheFolder, recordDurations } from './test-cache.ts';
-import { testFiles } from './test-files.ts';
-import { formatShard, itemsOf, type Scope, splitShard, type TestPlan } from './test-plan.ts';
+import { endToEndFiles, testFiles } from './test-files.ts';
+import { filesToRun, formatShard, itemsOf, type Scope, splitShard, type TestPlan } from './test-plan.ts';
 import { workerCount } from './worker-count.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -114,7 +115,9 @@ export const STAGE_ENTRIES = {
 const asUnit =
   (stage: keyof typeof STAGE_ENTRIES, run: Stage['run']): Stage['run'] =>
   (plan) => {
-    const name = `${stage} ${formatShard(plan.shard)}`;
+    // A pass without the slow files says nothing about them.
+    const isPartial = stage === 'e2e' && plan.omitsSlow;
+    const name = `${stage} ${formatShard(plan.shard)}${isPartial ? ' without slow files' : ''}`;
     return runUnits(plan, [{ name, entries: STAGE_ENTRIES[stage] }], async () => {
       const tally = await run(plan);
       const isClean = tally.failed === 0 && (tally.skipped ?? []).length === 0;
@@ -145,7 +148,7 @@ async function runVitest(plan: TestPlan): Promise<Tally> {
   if (scope !== 'rest')
     return (await runVitestFiles(scope, shard.count > 1 ? [`--shard=${formatShard(shard)}`] : [])).tally;
   // Sharded before anything is skipped, so that machines with different caches agree on the shards.
-  const units = itemsOf(testFiles(scope), shard).map((name) => ({ name, entries: [name] }));
+  const units = itemsOf(filesToRun(testFiles(scope), plan), shard).map((name) => ({ name, entries: [name] }));
   // Without file names, vitest would run every file.
   if (units.length === 0) return { passed: 0, failed: 0 };
   return runUnits(plan, units, (files) => runVitestFiles(scope, files));
@@ -164,7 +167,8 @@ const LESSONS_IN_CI = [
   'which-pods-are-mine',
 ];
 
-async function runEndToEnd({ scope, shard }: TestPlan): Promise<Tally> {
+async function runEndToEnd(plan: TestPlan): Promise<Tally> {
+  const { scope, shard } = plan;
   console.log(`End-to-end tests in ${findBrowser()}`);
   const mode = scope === 'quick' ? 'production' : 'prepared';
   const env = { PREPARED_LESSONS: scope === 'rest' ? LESSONS_IN_CI.join(',') : '' };
@@ -178,10 +182,18 @@ async function runEndToEnd({ scope, shard }: TestPlan): Promise<Tally> {
   }[scope];
   const selection = [...filter, `--shard=${formatShard(shard)}`];
   console.log(`npx playwright test ${selection.join(' ')}`);
+  const files = filesToRun(endToEndFiles(), plan);
   const path = join(CACHE, `playwright-${scope}.json`);
   const step: Step = {
     name: `e2e ${scope}`,
-    command: ['playwright', 'test', '--reporter=list,json', `--output=test-results/${scope}`, ...selection],
+    command: [
+      'playwright',
+      'test',
+      '--reporter=list,json',
+      `--output=test-results/${scope}`,
+      ...selection,
+      ...files,
+    ],
     env: { ...env, PLAYWRIGHT_JSON_OUTPUT_NAME: path },
     loud: true,
   };
@@ -334,7 +346,7 @@ export function selectStages(
 }
 
 /** What a run of the whole scope has not tested, and the commands that test it. */
-export function leftOutOf(scope: Scope): readonly string[] {
+export function leftOutOf({ scope, omitsSlow }: TestPlan): readonly string[] {
   if (scope === 'full') return [];
   const rest = `  npm run test:rest   ${testFiles('rest').length} integration test files, the browser tests, conformance, the labs and unused code`;
   return [
@@ -344,6 +356,9 @@ export function leftOutOf(scope: Scope): readonly string[] {
       rest: ['  npm test            lint, types, formatting and the quick tests'],
       standard: [],
     }[scope],
+    ...(omitsSlow
+      ? [`  --slow              the ${SLOW_TESTS.size} test files in scripts/check/slow-tests.ts`]
+      : []),
     '  npm run test:full   more seeds, the browser tests tagged @full, lessons at every speed, more in Firefox and WebKit',
   ];
 }

@@ -41,6 +41,9 @@ const filesIn = (folder: string): readonly string[] =>
     (name) => `${folder}/${name.replaceAll('\\', '/')}`,
   );
 
+export const endToEndFiles = (): readonly string[] =>
+  filesIn('e2e').filter((path) => path.endsWith('.spec.ts'));
+
 export function testFiles(scope: 'quick' | 'rest'): string[] {
   return ['src', 'scripts', 'tests']
     .flatMap(filesIn)

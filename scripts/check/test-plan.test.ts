@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { selectStages } from './stages.ts';
-import { QUICK_PATHS, testFiles } from './test-files.ts';
-import { itemsOf, parseShard, type Scope, splitShard } from './test-plan.ts';
+import { SLOW_TESTS } from './slow-tests.ts';
+import { endToEndFiles, QUICK_PATHS, testFiles } from './test-files.ts';
+import { filesToRun, itemsOf, parseShard, type Scope, splitShard } from './test-plan.ts';
 
 const stagesOf = (scope: Scope, index = 1, names: readonly string[] = []): string =>
-  selectStages({ scope, shard: { index, count: 2 }, usesCache: false }, names)
+  selectStages({ scope, shard: { index, count: 2 }, usesCache: false, omitsSlow: false }, names)
     .flat()
     .map(({ name }) => name)
     .join(' ');
@@ -17,7 +18,7 @@ test('each run has its stages, and a stage that cannot be split runs in one shar
   expect(stagesOf('standard', 1, ['hashes', 'labs'])).toBe('labs hashes');
 });
 
-test('CI runs every test file exactly once', () => {
+test('every test file is either quick or part of the rest', () => {
   const all = Object.keys(import.meta.glob('/{src,scripts,tests}/**/*.test.{ts,tsx}')).map((path) =>
     path.slice(1),
   );
@@ -25,6 +26,14 @@ test('CI runs every test file exactly once', () => {
   // A glob leaves out the file that it is in.
   expect([...quick, ...rest].sort()).toEqual([...all, 'scripts/check/test-plan.test.ts'].sort());
   expect(QUICK_PATHS.filter((start) => !quick.some((path) => path.startsWith(start)))).toEqual([]);
+});
+
+test('each slow file exists, and only --slow runs it', () => {
+  const rest = [...testFiles('rest'), ...endToEndFiles()];
+  const usual = filesToRun(rest, { omitsSlow: true });
+  const leftOut = new Set(rest.filter((path) => !usual.includes(path)));
+  expect(leftOut).toEqual(SLOW_TESTS);
+  expect(filesToRun(rest, { omitsSlow: false })).toEqual(rest);
 });
 
 test('shards select every item once, also on machines with different numbers of cores', () => {

@@ -1,4 +1,5 @@
 /** Which tests a run includes. */
+import { SLOW_TESTS } from './slow-tests.ts';
 
 /**
  * - `standard`: everything but the long runs.
@@ -19,7 +20,14 @@ export interface TestPlan {
   readonly shard: Shard;
   /** Whether to skip tests that have passed with the same inputs. */
   readonly usesCache: boolean;
+  /** Whether to leave out the files in `slow-tests.ts`. */
+  readonly omitsSlow: boolean;
 }
+
+export const filesToRun = (
+  files: readonly string[],
+  { omitsSlow }: Pick<TestPlan, 'omitsSlow'>,
+): readonly string[] => files.filter((path) => !(omitsSlow && SLOW_TESTS.has(path)));
 
 export function parseShard(text: string): Shard | undefined {
   const [index = 0, count = 0] = /^(\d{1,3})\/(\d{1,3})$/.exec(text)?.slice(1).map(Number) ?? [];

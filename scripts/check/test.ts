@@ -16,6 +16,7 @@ const COMMAND = {
   flags: [
     { name: 'quick', description: 'Run only the quick tests, also of the named stages.' },
     { name: 'rest', description: 'Run what CI adds to the quick tests, as "npm run test:rest" does.' },
+    { name: 'slow', description: 'With --rest, also run the slow test files.' },
     { name: 'full', description: 'Include the long runs, as "npm run test:full" does.' },
     {
       name: 'no-cache',
@@ -38,6 +39,7 @@ const plan: TestPlan = {
     parseShard(values.shard) ??
     exitWithUsage(COMMAND, `--shard needs a part such as 2/8, not "${values.shard}".`),
   usesCache: values.rest && !values['no-cache'],
+  omitsSlow: values.rest && !values.slow,
 };
 const groups = selectStages(plan, positionals);
 if (groups.length === 0) exitWithUsage(COMMAND, 'These stages cannot be split. They run in the first shard.');
@@ -70,7 +72,7 @@ console.log(
     '',
     ...results.map(({ line }) => line),
     `  total       ${secondsSince(startedAtMs)} s`,
-    ...summaryOf(total, positionals.length > 0 ? [] : leftOutOf(plan.scope)),
+    ...summaryOf(total, positionals.length > 0 ? [] : leftOutOf(plan)),
   ].join('\n'),
 );
 process.exitCode = total.failed === 0 ? 0 : 1;
