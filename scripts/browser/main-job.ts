@@ -77,7 +77,9 @@ export const MAIN_JOB: readonly JobStep[] = [
       await user.click('input', 'image');
       await user.browser.press('nginx:1.27'.split(''));
       await user.click('button', 'Apply');
-      await user.see('#map, [data-caption]', 'All checks passed');
+      // "All checks passed" is shown only until the engine has computed the next step.
+      await user.see('[data-step="from-a-file"]');
+      await user.see('#map', '3/3 ready');
     },
   },
   {

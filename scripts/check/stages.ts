@@ -12,6 +12,7 @@ import { type Passes, runChanged, type UnitResults } from './run-changed.ts';
 import { SLOW_TESTS } from './slow-tests.ts';
 import { type Outcome, runStep, runSteps, type Step } from './steps.ts';
 import {
+  browsersTally,
   failureOf,
   labsTally,
   playwrightTally,
@@ -246,13 +247,17 @@ async function runLabs({ scope, shard }: TestPlan): Promise<Tally> {
 }
 
 /** Runs a step in those of the browsers that are installed, and says how to install the others. */
-async function runInBrowsers(names: readonly string[], stepFor: (list: string) => Step): Promise<Tally> {
+async function runInBrowsers(
+  names: readonly string[],
+  stepFor: (list: string) => Step,
+  run = (step: Step): Promise<Tally> => runAndCount([step]),
+): Promise<Tally> {
   const installed = names.filter((name) => browserProblems(name).length === 0);
   const step = stepFor(installed.join(','));
   const skipped = names
     .filter((name) => !installed.includes(name))
     .flatMap((name) => [`SKIPPED ${step.name} in ${name}.`, ...browserProblems(name)]);
-  return { ...(await runAndCount(installed.length === 0 ? [] : [step])), skipped };
+  return { ...(installed.length === 0 ? sumOf([]) : await run(step)), skipped };
 }
 
 const runHashes = (): Promise<Tally> =>
@@ -264,11 +269,18 @@ const runHashes = (): Promise<Tally> =>
 
 // The end-to-end tests cover Chromium.
 const runMainJob = ({ scope }: TestPlan): Promise<Tally> =>
-  runInBrowsers(['firefox', 'webkit'], (list) => ({
-    name: 'browsers',
-    command: ['tsx', 'scripts/check/browsers.ts', '--in', list, ...(scope === 'full' ? ['--all'] : [])],
-    loud: true,
-  }));
+  runInBrowsers(
+    ['firefox', 'webkit'],
+    (list) => ({
+      name: 'browsers',
+      command: ['tsx', 'scripts/check/browsers.ts', '--in', list, ...(scope === 'full' ? ['--all'] : [])],
+    }),
+    async (step) => {
+      const outcome = await runStep(step);
+      print(outcome);
+      return withExitStatus(browsersTally(outcome.output), outcome);
+    },
+  );
 
 // The end-to-end tests cover the zip in Chromium.
 const runOfflineZip = (): Promise<Tally> =>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { summaryOf } from './summary.ts';
-import { labsTally, playwrightTally, sumOf, vitestTally } from './tally.ts';
+import { browsersTally, labsTally, playwrightTally, sumOf, vitestTally } from './tally.ts';
 
 const file = (name: string, seconds: number, status: string, ...statuses: string[]) => ({
   name: `/root/${name}`,
@@ -58,4 +58,15 @@ test('tests with unchanged inputs are counted as skipped, not as passed', () => 
 test('a failed lab is named', () => {
   const tally = labsTally('✓ good   1.0 s\n✗ bad    2.5 s\n    seed 1: cheat 1 passes\n1 passed, 1 failed\n');
   expect(tally).toMatchObject({ passed: 1, failed: 1, failures: ['lab bad'] });
+});
+
+test('a failed step of the main job is named with its browser and cause', () => {
+  const tally = browsersTally(
+    '✓ Firefox: Submit (9.0 s)\n✗ WebKit: a lab (120.2 s) Error: Waited in vain.\n',
+  );
+  expect(tally).toMatchObject({
+    passed: 1,
+    failed: 1,
+    failures: ['WebKit: a lab (120.2 s) Error: Waited in vain.'],
+  });
 });

@@ -1,4 +1,4 @@
-/** The results of a test run, as read from the reports of vitest, Playwright and `npm run labs`. */
+/** The results of a test run, as read from the reports of vitest, Playwright, `npm run labs` and `npm run browsers`. */
 import { relative, sep } from 'node:path';
 
 export interface Tally {
@@ -101,4 +101,11 @@ export const labsTally = (output: string): Tally =>
       ...(mark === '✓' ? { passed: 1, failed: 0 } : failureOf(`lab ${id}`)),
       timings: [{ file: `lab ${id}`, seconds: Number(seconds) }],
     })),
+  );
+
+export const browsersTally = (output: string): Tally =>
+  sumOf(
+    [...output.matchAll(/^([✓✗]) (\w+: .+)$/gm)].map(([, mark, step = '']) =>
+      mark === '✓' ? { passed: 1, failed: 0 } : failureOf(step),
+    ),
   );
