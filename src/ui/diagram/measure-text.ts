@@ -11,9 +11,14 @@ export const MONO_ADVANCE_IN_EM = 0.6;
 export const LINE_HEIGHT_IN_EM = 1.25;
 const EMOJI = /\p{Extended_Pictographic}/u;
 
+const byCharacter = (advances: readonly number[]): ReadonlyMap<string, number | undefined> =>
+  new Map(Array.from(metrics.characters, (character, i) => [character, advances[i]]));
+
+const REGULAR = byCharacter(metrics.regular);
+const BOLD = byCharacter(metrics.bold);
+
 function advanceInEm(character: string, { isBold, isMono }: Font): number {
-  const index = metrics.characters.indexOf(character === '\u00a0' ? ' ' : character);
-  const advance = (isBold ? metrics.bold : metrics.regular)[index];
+  const advance = (isBold ? BOLD : REGULAR).get(character === '\u00a0' ? ' ' : character);
   // Other characters come from the user's fonts. A Chinese one is exactly one em wide.
   if (advance === undefined) return EMOJI.test(character) ? 1.4 : 1;
   return isMono ? MONO_ADVANCE_IN_EM : advance / 1000;

@@ -238,9 +238,13 @@ export async function loadCatalog(locale: Locale): Promise<void> {
 /** Texts that came with what they belong to, such as a lesson. */
 const learnt: Readonly<Record<Locale, Map<string, string>>> = { en: new Map(), 'zh-CN': new Map() };
 
+export function registerText(locale: Locale, code: string, template: string): void {
+  learnt[locale].set(code, template);
+}
+
 /** Adds texts that are no part of the page: nobody loads them before they are needed. */
 export function registerTexts(locale: Locale, texts: Readonly<Record<string, string>>): void {
-  for (const [code, template] of Object.entries(texts)) learnt[locale].set(code, template);
+  for (const [code, template] of Object.entries(texts)) registerText(locale, code, template);
 }
 
 /** The same texts in every language. */

@@ -1,24 +1,24 @@
 import { type Caption, citedCaption, type Variables } from '../../protocol/cited-text.ts';
-import { markedCode, registerTranslations, type Translations } from '../kit/catalog.ts';
+import { type Locale, markedCode, registerText, type Translations } from '../kit/catalog.ts';
 import en from '../kit/i18n/en/stage.json';
 import zhCN from '../kit/i18n/zh-CN/stage.json';
 import '../cluster-model/texts.ts';
 import '../cluster-model/scene-texts.ts';
 
 /** `{objects}` stands for one named object or a count. Backticks mark code, and are dropped where text is plain. */
-const expanded = (texts: Translations['en']): Translations['en'] =>
-  Object.fromEntries(
-    Object.entries(texts).flatMap(([code, template]) => {
-      const text = template.replace('{objects}', texts['stage.objects'] ?? '');
-      return [
-        [code, text.replaceAll('`', '')],
-        [markedCode(code), text],
-      ];
-    }),
-  );
+function register(locale: Locale, texts: Translations['en']): void {
+  const objects = texts['stage.objects'] ?? '';
+  for (const [code, template] of Object.entries(texts)) {
+    const text = template.replace('{objects}', objects);
+    registerText(locale, code, text.replaceAll('`', ''));
+    registerText(locale, markedCode(code), text);
+  }
+}
 
-export const registerCaptions = (english: Translations['en'], chinese: Translations['en']): void =>
-  registerTranslations({ en: expanded(english), 'zh-CN': expanded(chinese) });
+export function registerCaptions(english: Translations['en'], chinese: Translations['en']): void {
+  register('en', english);
+  register('zh-CN', chinese);
+}
 
 registerCaptions(en, zhCN);
 

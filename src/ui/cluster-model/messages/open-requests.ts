@@ -50,7 +50,7 @@ const openAmong = (
   events: readonly TraceEvent[],
 ): readonly HopEvent[] =>
   events.filter(
-    (event): event is HopEvent => isRequest(event) && !isGone(event) && !isAnswered(trace, event, us),
+    (event): event is HopEvent => isRequest(event) && !isAnswered(trace, event, us) && !isGone(event),
   );
 
 const timeOf = (event: TraceEvent): number => event.atUs;

@@ -75,9 +75,11 @@ const RESOURCES: Readonly<Record<string, string>> = {
   ReplicationController: 'replicationcontrollers',
 };
 
+const KEY_PREFIXES = Object.values(RESOURCES).map((resource) => `${resource}/`);
+
 /** Whether this is the key of something that keeps Pods. */
 export function isWorkload(key: string): boolean {
-  return Object.values(RESOURCES).includes(key.slice(0, key.indexOf('/')));
+  return KEY_PREFIXES.some((prefix) => key.startsWith(prefix));
 }
 
 const hasEnded = ({ phase }: PodSnapshot) => phase === 'Succeeded' || phase === 'Failed';

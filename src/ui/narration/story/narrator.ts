@@ -183,15 +183,14 @@ export class Narrator {
 
   #tellingRunOf(event: TraceEvent, root: EventId): StoryRun | undefined {
     const { trace } = this.#telling;
-    const run = this.#runOf(event, root);
     const pod = event.kind === 'hop' || event.kind === 'phase' ? podOf(trace, event) : '';
+    const run = this.#runOf(event, root, pod);
     return run !== undefined && isSystemSideEffect(run, pod || affectedKeyOf(event)) ? undefined : run;
   }
 
   /** For what happens to a Pod the run that the Pod belongs to; for all else that of the act in which its causes end. */
-  #runOf(event: TraceEvent, root: EventId): StoryRun | undefined {
-    const { trace, memory } = this.#telling;
-    const { runs, cluster, terminals } = memory;
+  #runOf(event: TraceEvent, root: EventId, podKey: string): StoryRun | undefined {
+    const { runs, cluster, terminals } = this.#telling.memory;
     if (event.kind === 'log' && event.part === 'kubectl') {
       if (event.stream === 'prompt') terminals.set(event.source, root);
       return runs.get(terminals.get(event.source) ?? root);
@@ -200,8 +199,7 @@ export class Narrator {
     if (event.kind === 'hop' && isToClient(event)) return runs.get(this.#roots.get(event.exchange) ?? root);
     // A controller takes a Pod away for whoever has just changed something, not for who made it.
     if (isDeletionByController(event) && runs.get(root)?.kind === 'line') return runs.get(root);
-    const pod = event.kind === 'hop' || event.kind === 'phase' ? cluster.pod(podOf(trace, event)) : undefined;
-    return runOfPod(pod, runs.get(root), runs);
+    return runOfPod(cluster.pod(podKey), runs.get(root), runs);
   }
 
   #onNote(event: NoteEvent, root: EventId): void {

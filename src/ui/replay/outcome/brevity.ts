@@ -3,6 +3,7 @@ import { rect } from '../../diagram/geometry.ts';
 import { LARGE, MEDIUM, SMALL } from '../../shapes/basics.ts';
 import { Sketch } from '../../shapes/sketch.ts';
 import { wordCountOf } from '../../shapes/word-count.ts';
+import { countUpTo } from '../../trace/sorted-index.ts';
 import { drawAcross } from './across.ts';
 import type { CuedField, Entry } from './entry.ts';
 import type { Stage } from './path.ts';
@@ -105,11 +106,11 @@ function isBrief(outcome: Outcome): boolean {
   return false;
 }
 
-export const briefOf = (whole: Outcome): Outcome => {
-  let outcome = whole;
-  for (const omit of OMISSIONS) {
-    if (isBrief(outcome)) break;
-    outcome = omit(outcome);
-  }
-  return outcome;
-};
+/** A layout is slow, and an omission adds no words, so the first brief version is found by bisection. */
+export function briefOf(whole: Outcome): Outcome {
+  if (isBrief(whole)) return whole;
+  const versions: Outcome[] = [];
+  for (const omit of OMISSIONS) versions.push(omit(versions.at(-1) ?? whole));
+  const wordyCount = countUpTo(versions.slice(0, -1), 0, (version) => Number(isBrief(version)));
+  return versions[wordyCount] as Outcome;
+}

@@ -499,8 +499,11 @@ function nodesColumn(at: Size, stage: Stage | undefined, fold: Fold, outcome: Ou
 
 function fittedColumn(at: Size, stage: Stage | undefined, outcome: Outcome, scale: Scale) {
   const folds = stage?.rules ? RULES_FOLDS : FOLDS;
-  const columnOf = (fold: Fold) => nodesColumn(at, stage, fold, outcome, scale);
-  return columnOf(folds.find((fold) => columnOf(fold).box.height <= at.height) ?? (folds.at(-1) as Fold));
+  for (const fold of folds.slice(0, -1)) {
+    const nodes = nodesColumn(at, stage, fold, outcome, scale);
+    if (nodes.box.height <= at.height) return nodes;
+  }
+  return nodesColumn(at, stage, folds.at(-1) as Fold, outcome, scale);
 }
 
 export function drawNodes(
