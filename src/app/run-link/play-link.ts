@@ -52,7 +52,7 @@ export async function playLink(
 ): Promise<Text | undefined> {
   const { playhead, trace } = session;
   playhead.pause();
-  preloadStoryReader();
+  void preloadStoryReader();
   const prompt = promptOf(trace, await runCommands(session, link, onCommand));
   session.set({ hasActed: true });
   await session.player.play([prompt], { staysOpen: true });

@@ -28,6 +28,7 @@ import { type CoveredScene, SceneCover } from './scene-cover.ts';
 import { type Camera, useCamera } from '../canvas/use-camera.ts';
 import { NO_SIZE, sizeOfRect, unscaled, useRoom } from '../canvas/use-room.ts';
 import { type Shown, useScene } from './use-scene.ts';
+import { useWorkAhead } from './use-work-ahead.ts';
 import { useFitted } from '../canvas/evidence/use-fitted.ts';
 import { useHeightAboveSheet } from '../canvas/evidence/use-height-above-sheet.ts';
 import { detailZoomOf, useViewing, zoomStepOf } from '../canvas/use-viewing.ts';
@@ -128,6 +129,7 @@ function Flow({
   const isNarrow = arrangementOf(unscaled(screen, useScreenScale())) === 'stacked';
   const story = useStory(topology);
   const canAct = !isStill && !isFixed;
+  useWorkAhead(canAct);
   const { controls, area } = useControlsPlacement(screen, canAct);
   const outcome = useOutcome(controls !== 'none');
   const room = useRoom(root, area, isStill, useHasButtons(!isStill && !isCompared && !isNarrow));

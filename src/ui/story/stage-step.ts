@@ -24,6 +24,8 @@ export const isStageStep = <Step extends StoryStep>(step: Step | undefined): ste
 /** A step with a drawing of its own, which gets the whole canvas. */
 export interface DrawnStep extends ReplayStep {
   readonly draw: Drawing;
+  /** Does a part of the work that the first drawing needs. Returns whether any is left. */
+  readonly layOutAhead?: () => boolean;
 }
 
 export const isDrawnStep = (step: StoryStep | undefined): step is DrawnStep =>

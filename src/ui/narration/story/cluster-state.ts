@@ -75,11 +75,11 @@ const RESOURCES: Readonly<Record<string, string>> = {
   ReplicationController: 'replicationcontrollers',
 };
 
-const KEY_PREFIXES = Object.values(RESOURCES).map((resource) => `${resource}/`);
+const WORKLOAD_RESOURCES: ReadonlySet<string> = new Set(Object.values(RESOURCES));
 
 /** Whether this is the key of something that keeps Pods. */
 export function isWorkload(key: string): boolean {
-  return KEY_PREFIXES.some((prefix) => key.startsWith(prefix));
+  return WORKLOAD_RESOURCES.has(key.slice(0, key.indexOf('/')));
 }
 
 const hasEnded = ({ phase }: PodSnapshot) => phase === 'Succeeded' || phase === 'Failed';

@@ -67,19 +67,27 @@ export class Narrator {
   /** The beats up to the frontier; the same list while none is new. */
   storySteps(): readonly NarratedStep[] {
     const { trace, storySteps } = this.#telling;
+    this.read(trace.frontierUs, Number.POSITIVE_INFINITY);
+    this.#passTime(trace.frontierUs);
+    if (this.#told.length !== storySteps.length || this.#told.at(-1) !== storySteps.at(-1))
+      this.#told = [...storySteps];
+    return this.#told;
+  }
+
+  /** Reads at most `countMax` more of the events before an instant. Returns whether any may be left. */
+  read(untilUs: number, countMax: number): boolean {
+    const { trace } = this.#telling;
     if (trace.cuts !== this.#cuts) this.#goBack();
     const { events, frontierUs } = trace;
-    for (; this.#count < events.length; this.#count += 1) {
+    const endUs = Math.min(untilUs, frontierUs);
+    for (const end = Math.min(events.length, this.#count + countMax); this.#count < end; this.#count += 1) {
       const event = events[this.#count] as TraceEvent;
-      if (event.atUs >= frontierUs) break;
+      if (event.atUs >= endUs) return false;
       if (isActionEvent(event) || this.#count % EVENTS_A_MARK === 0) this.#mark();
       this.#passTime(event.atUs);
       this.#hear(event);
     }
-    this.#passTime(frontierUs);
-    if (this.#told.length !== storySteps.length || this.#told.at(-1) !== storySteps.at(-1))
-      this.#told = [...storySteps];
-    return this.#told;
+    return this.#count < events.length;
   }
 
   #mark(): void {

@@ -131,7 +131,7 @@ function ReplayButton({ command: { prompt }, isIconOnly }: ReplayButtonProps) {
   const session = useSession();
   const label = t('terminal.replay');
   // Replay's pictures are most of a megabyte, which the prompt must not wait for.
-  useEffect(preloadStoryReader, []);
+  useEffect(() => void preloadStoryReader(), []);
   return (
     <button
       type="button"

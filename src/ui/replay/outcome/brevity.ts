@@ -3,7 +3,6 @@ import { rect } from '../../diagram/geometry.ts';
 import { LARGE, MEDIUM, SMALL } from '../../shapes/basics.ts';
 import { Sketch } from '../../shapes/sketch.ts';
 import { wordCountOf } from '../../shapes/word-count.ts';
-import { countUpTo } from '../../trace/sorted-index.ts';
 import { drawAcross } from './across.ts';
 import type { CuedField, Entry } from './entry.ts';
 import type { Stage } from './path.ts';
@@ -106,11 +105,29 @@ function isBrief(outcome: Outcome): boolean {
   return false;
 }
 
-/** A layout is slow, and an omission adds no words, so the first brief version is found by bisection. */
-export function briefOf(whole: Outcome): Outcome {
-  if (isBrief(whole)) return whole;
-  const versions: Outcome[] = [];
-  for (const omit of OMISSIONS) versions.push(omit(versions.at(-1) ?? whole));
-  const wordyCount = countUpTo(versions.slice(0, -1), 0, (version) => Number(isBrief(version)));
-  return versions[wordyCount] as Outcome;
+/** Finds the first brief version of an Outcome. A layout is slow, and an omission adds no words, so it bisects. */
+export class BriefOutcome {
+  readonly #versions: Outcome[];
+  #low = 0;
+  #high = OMISSIONS.length;
+
+  constructor(whole: Outcome) {
+    this.#versions = [whole];
+    for (const omit of OMISSIONS) this.#versions.push(omit(this.#versions.at(-1) as Outcome));
+  }
+
+  /** Tries one more version, unless the search is over. Returns whether it goes on. */
+  tryNext(): boolean {
+    if (this.#low === this.#high) return false;
+    // Nearly half of all Outcomes leave out nothing.
+    const index = this.#low === 0 ? 0 : (this.#low + this.#high) >> 1;
+    if (isBrief(this.#versions[index] as Outcome)) this.#high = index;
+    else this.#low = index + 1;
+    return this.#low < this.#high;
+  }
+
+  result(): Outcome {
+    while (this.#low < this.#high) this.tryNext();
+    return this.#versions[this.#low] as Outcome;
+  }
 }

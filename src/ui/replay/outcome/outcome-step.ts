@@ -27,7 +27,7 @@ import { drawPodRun } from '../stream/pod-run-picture.ts';
 import { newPodRunOf, type PodRun, podRunCaptionOf } from '../stream/pod-run.ts';
 import { drawAcross } from './across.ts';
 import { withoutStrayHops } from './aimed.ts';
-import { briefOf } from './brevity.ts';
+import { BriefOutcome } from './brevity.ts';
 import { culpritOf } from '../parts/culprit.ts';
 import { chainTextOf } from './chain-text.ts';
 import { drawDownward } from './downward.ts';
@@ -173,8 +173,8 @@ function captionOf(outcome: Conclusion): Caption {
   return caption(what, own, { ...variables, client, ...(chain && { chain }) });
 }
 
-const outcomeOf = (conclusion: Conclusion): Outcome =>
-  briefOf(
+const briefOf = (conclusion: Conclusion): BriefOutcome =>
+  new BriefOutcome(
     withoutStrayHops({ ...conclusion, slots: slotsOf(conclusion.path, conclusion.verdict, conclusion) }),
   );
 
@@ -223,7 +223,7 @@ export function outcomeStep(
     known ??= diagnosed(outcome);
     return known ?? outcome;
   };
-  const brief = memoizeRecent(1, outcomeOf);
+  const brief = memoizeRecent(1, briefOf);
   // A diagnosis is slow, and can only turn a success into a wait. Otherwise the last step's picture asks for it.
   const isDone = verdict.kind === 'succeeded' && shown().verdict.kind === 'succeeded';
   return {
@@ -243,6 +243,7 @@ export function outcomeStep(
     concerns: [...new Set([...verdict.concerns, ...(previous.concerns ?? [])])],
     verdict: () => summaryOf(shown()),
     path: outcome.path,
-    draw: (sketch) => drawOutcome(sketch, brief(shown()), run),
+    draw: (sketch) => drawOutcome(sketch, brief(shown()).result(), run),
+    layOutAhead: () => brief(shown()).tryNext(),
   };
 }

@@ -12,6 +12,8 @@ export interface StoryReader {
   readonly overviewStepsOf: (trace: TraceWindow, action: NoteEvent) => readonly StoryStep[];
   /** Infinite while the trace does not show the end. */
   readonly endOf: (trace: TraceWindow, action: NoteEvent) => number;
+  /** Reads a part of the trace before an instant, which the next story is spared. Returns whether any is left. */
+  readonly readAhead: (trace: TraceWindow, untilUs: number) => boolean;
 }
 
 export class ChapterStory implements StorySource {

@@ -18,8 +18,8 @@ export function provideStoryReader(load: () => Promise<StoryReader>): void {
 }
 
 /** So that a chapter can start at once. A failure is reported when one is played. */
-export function preloadStoryReader(): void {
-  loadReader?.().catch(() => undefined);
+export async function preloadStoryReader(): Promise<StoryReader | undefined> {
+  return loadReader?.().catch(() => undefined);
 }
 
 /** Resolves when the trace shows the latest action. */
