@@ -110,3 +110,10 @@ test("a teacher's lesson fetches an inside view at its first step, and opens it 
   }
   await expect(page.locator('[data-xray]')).toContainText('web');
 });
+
+test("the Playground fetches Replay's code before the first command", async ({ page }) => {
+  const reader = page.waitForResponse(/\/story-reader-/);
+  await page.goto('/?mode=playground');
+  expect((await reader).ok()).toBe(true);
+  expect(await actionCount(page)).toBe(0);
+});

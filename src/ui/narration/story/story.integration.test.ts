@@ -162,6 +162,7 @@ describe.each(Array.from({ length: SEEDS }, (_, i) => i + 1))('random acts with 
         known.set(depth, storySteps);
       }
     };
+    const inParts = new Narrator(play.trace, 1);
     for (let i = 0; i < ACTS; i += 1) {
       const line = dice.pick(LINES);
       const action: Action = actionFromLine(line, play.roster);
@@ -174,6 +175,8 @@ describe.each(Array.from({ length: SEEDS }, (_, i) => i + 1))('random acts with 
           depth,
           storySteps.filter((storyStep) => storyStep.standUs < atUs),
         );
+      // Reading ahead may stop anywhere, also in a future that the action then drops.
+      inParts.read(play.trace.frontierUs - (i % 2) * 1_000_000, 500 * i);
       play.act(action, atUs);
       const waitMaxInUs = dice.pick([60_000, 12_000_000, 12_000_000]);
       const waitInUs = dice.between(2, waitMaxInUs);
@@ -184,6 +187,8 @@ describe.each(Array.from({ length: SEEDS }, (_, i) => i + 1))('random acts with 
     }
     play.runTo(play.trace.frontierUs + 25_000_000);
     look();
+    expect(inParts.read(play.trace.frontierUs, 1)).toBe(true);
+    expect(inParts.storySteps()).toEqual(storyOf(play.trace, 1));
     for (const depth of DEPTHS) {
       const storySteps = storyOf(play.trace, depth);
       expectSound(storySteps);

@@ -604,3 +604,13 @@ test('a resumed rollout has a row for each revision, and a stuck one shows the o
   );
   perform(harness, 'kubectl delete deployment held');
 });
+
+test('an Outcome that is laid out ahead takes four parts, and is drawn the same', () => {
+  const action = perform(harness, 'kubectl create deployment ahead --image=nginx:1.26 --replicas=12');
+  const ahead = outcomeUntilNow(action);
+  const isLeft = Array.from({ length: 5 }, () => ahead.layOutAhead?.());
+  expect(isLeft).toEqual([true, true, true, false, false]);
+  expect(drawingFrameOf(ahead.draw, AREAS.wide, true)).toEqual(
+    drawingFrameOf(outcomeUntilNow(action).draw, AREAS.wide, true),
+  );
+});
