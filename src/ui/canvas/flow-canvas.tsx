@@ -28,6 +28,7 @@ export function FlowCanvas({ fitted, camera, size, controls, children }: FlowCan
   return (
     <ReactFlow
       ref={listenForScrolling}
+      className={css.flow}
       proOptions={OPTIONS}
       defaultViewport={fitted}
       minZoom={ZOOM.min}

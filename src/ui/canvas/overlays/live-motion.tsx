@@ -1,4 +1,5 @@
 /** What moves by itself in Live: the user's objects and API requests, and a sample of the traffic. */
+import { memo, useMemo } from 'react';
 import { ramp } from '../../diagram/easing.ts';
 import { routeThrough, withoutRepeats } from '../../diagram/route.ts';
 import { useText } from '../../kit/i18n.ts';
@@ -10,8 +11,13 @@ import type { ClusterFrame } from '../../pictures/cluster/layout/cluster-layout.
 import type { Routes } from '../../pictures/cluster/layout/routes.ts';
 import { liveFrameOf, liveStateAt } from '../../pictures/cluster/messages/live-frame.ts';
 import { packetBox } from '../../shapes/cargo.ts';
+import { useStable } from '../use-stable.ts';
 import { CentredBox } from './cargo-view.tsx';
 import { Fade, Place } from './place.tsx';
+
+const Packet = memo(({ hasFailed }: { readonly hasFailed: boolean }) => (
+  <CentredBox box={packetBox(hasFailed)} />
+));
 
 function FlyingRequest({
   request: { stops, atUs, isDelivered },
@@ -22,13 +28,17 @@ function FlyingRequest({
   readonly routes: Routes;
   readonly us: number;
 }) {
-  const points = withoutRepeats(stops.slice(1).flatMap((stop, i) => routes.between(stops[i] ?? stop, stop)));
-  if (points.length < 2) return null;
+  const parts = useStable(stops);
+  const route = useMemo(() => {
+    const points = withoutRepeats(parts.slice(1).flatMap((to, i) => routes.between(parts[i] ?? to, to)));
+    return points.length < 2 ? undefined : routeThrough(points);
+  }, [parts, routes]);
+  if (route === undefined) return null;
   const progress = (us - atUs) / REQUEST_IN_US;
   return (
     <Fade opacity={ramp(progress, 0, 0.08) * ramp(progress, 1, 0.9)}>
-      <Place at={routeThrough(points).at(ramp(progress, 0, isDelivered ? 1 : 0.7))}>
-        <CentredBox box={packetBox(!isDelivered && progress > 0.7)} />
+      <Place at={route.at(ramp(progress, 0, isDelivered ? 1 : 0.7))}>
+        <Packet hasFailed={!isDelivered && progress > 0.7} />
       </Place>
     </Fade>
   );

@@ -35,15 +35,21 @@ function sampleOf(trace: TraceWindow, fromUs: number): readonly SampledRequest[]
   const { hops } = trace.traffic;
   const upTo = (us: number) => countUpTo(hops, us - 1, ({ atUs }) => atUs);
   const first = upTo(fromUs);
-  const requests = hops
-    .slice(first, Math.min(first + HOPS_PER_SLOT_MAX, upTo(fromUs + SLOT_IN_US)))
-    .filter(({ id, exchange, background }) => id === exchange && !background)
-    .map((opener) => requestOf(trace, opener))
-    .filter((request) => !isChatter(request));
-  return [
-    requests.find(({ stops }) => stops[0] === CLIENTS),
-    requests.find(({ stops: [sender = ''], isDelivered }) => isProcess(sender) && isDelivered),
-  ].flatMap((request) => request ?? []);
+  const end = Math.min(first + HOPS_PER_SLOT_MAX, upTo(fromUs + SLOT_IN_US));
+  let fromUser: SampledRequest | undefined;
+  let fromPod: SampledRequest | undefined;
+  // This runs in every frame, so only a request that may still be sampled is followed.
+  for (const hop of hops.slice(first, end)) {
+    if (hop.id !== hop.exchange || hop.background) continue;
+    const isUsers = hop.from === CLIENTS;
+    const isWanted = isUsers ? fromUser === undefined : fromPod === undefined && isProcess(hop.from);
+    if (!isWanted) continue;
+    const request = requestOf(trace, hop);
+    if (isChatter(request)) continue;
+    if (isUsers) fromUser = request;
+    else if (request.isDelivered) fromPod = request;
+  }
+  return [fromUser, fromPod].filter((request) => request !== undefined);
 }
 
 export function requestsAt(trace: TraceWindow, us: number): readonly SampledRequest[] {

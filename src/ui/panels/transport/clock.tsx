@@ -28,7 +28,10 @@ export function Clock() {
   usePlayhead((us) => {
     const isRunningLive = playhead.playing && playhead.isLive && playhead.speed >= 1;
     const text = `${isRunningLive ? Math.floor(us / 1_000_000) : formatClock(us)} s`;
-    if (clock.current !== null && clock.current.textContent !== text) clock.current.textContent = text;
+    // A new text node would restyle every ancestor that has a `:has()` rule.
+    const node = clock.current?.firstChild;
+    if (!node) clock.current?.append(text);
+    else if (node.nodeValue !== text) node.nodeValue = text;
   });
   return (
     <div className={css.clock}>
