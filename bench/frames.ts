@@ -29,6 +29,7 @@ interface BenchWindow {
     playhead: {
       us: number;
       playing: boolean;
+      isActing: boolean;
       setSpeed: (speed: number) => void;
       play: () => void;
       pause: () => void;
@@ -119,6 +120,8 @@ async function sendRequests(page: Page): Promise<void> {
       await session.waitForFrontier(12_000_000);
       const passSeconds = async (seconds: number): Promise<void> => {
         playhead.pause();
+        // Until the engine has applied the action, the trace has the future without it.
+        while (playhead.isActing) await new Promise(requestAnimationFrame);
         await session.waitForFrontier(playhead.us + seconds * 1_000_000);
         playhead.seek(playhead.us + seconds * 1_000_000);
       };
