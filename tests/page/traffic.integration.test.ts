@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { formatClock } from '../../src/ui/kit/template.ts';
+import { FRAME_IN_MS } from './driver/clock.ts';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { changeWorld } from './support/controls.ts';
@@ -154,4 +156,41 @@ test('stepping follows a request from a Pod through DNS and DNAT, and back', asy
   await next();
   await expect(path).toHaveCount(0);
   await expect(captionOf(page)).toContainText(/Pod client reaches Pod web-.* through Service web/);
+});
+
+test('in slowed Live, requests and the clock advance without being redrawn in every frame', async () => {
+  const page = await openPaused();
+  await runAndAdvance(page, 'kubectl create deployment web --image=nginx:1.27', 15_000_000);
+  await runAndAdvance(page, 'kubectl expose deployment web --port=80 --type=NodePort', 1_000_000);
+  await sendButtonOf(page).click();
+  await inspectorOf(page).getByRole('button', { name: 'Send requests' }).click();
+  await advanceBy(page, 5_000_000);
+  const { playhead } = page.session;
+  const { document } = page.window;
+  const frameCount = 60;
+  const framesOf = async (advance: () => Promise<void>, read: () => string | undefined) => {
+    const distinct = new Set<string | undefined>();
+    for (let frame = 0; frame < frameCount; frame += 1) {
+      await advance();
+      distinct.add(read());
+    }
+    return distinct.size;
+  };
+
+  // A frame of a 60 Hz display at 0.01×.
+  const pictures = await framesOf(
+    () => goToInstant(page, playhead.us + 167),
+    () => document.querySelector('[data-live-motion]')?.innerHTML,
+  );
+  expect(pictures).toBeGreaterThan(frameCount / 4);
+  expect(pictures).toBeLessThan(frameCount / 2);
+
+  const clockText = () => document.querySelector('output.type-clock')?.textContent;
+  playhead.setSpeed(0.01);
+  playhead.play();
+  const clockTexts = await framesOf(() => page.wait(FRAME_IN_MS), clockText);
+  expect(clockTexts).toBeGreaterThan(frameCount / 4);
+  expect(clockTexts).toBeLessThan(frameCount * 0.75);
+  playhead.pause();
+  expect(clockText()).toBe(`${formatClock(playhead.us)} s`);
 });

@@ -15,6 +15,9 @@ import { useStable } from '../use-stable.ts';
 import { CentredBox } from './cargo-view.tsx';
 import { Fade, Place } from './place.tsx';
 
+/** A request moves about half a pixel in this time, so slow motion need not draw it in every frame. */
+const REQUEST_STEP_IN_US = 500;
+
 const Packet = memo(({ hasFailed }: { readonly hasFailed: boolean }) => (
   <CentredBox box={packetBox(hasFailed)} />
 ));
@@ -44,19 +47,45 @@ function FlyingRequest({
   );
 }
 
-export function LiveMotion({ plan, drawn }: { readonly plan: FlightPlan; readonly drawn: ClusterFrame }) {
-  const t = useText();
-  const { trace, playhead } = useSession();
-  // It renders only while something moves.
-  const state = useAtPlayhead((_, now) => (requestsAt(trace, now).length > 0 ? now : liveStateAt(plan, now)));
-  if (state === '') return null;
-  const { us } = playhead;
+function FlyingRequests({ routes }: { readonly routes: Routes }) {
+  const { trace } = useSession();
+  const us = useAtPlayhead((_, now) => {
+    const stepUs = now - (now % REQUEST_STEP_IN_US);
+    return requestsAt(trace, stepUs).length > 0 ? stepUs : undefined;
+  });
+  if (us === undefined) return null;
   return (
     <g data-live-motion aria-hidden>
-      <FrameView frame={liveFrameOf({ ...drawn, trace, t }, plan, us)} />
       {requestsAt(trace, us).map((request) => (
-        <FlyingRequest key={request.id} routes={drawn.routes} {...{ request, us }} />
+        <FlyingRequest key={request.id} {...{ request, routes, us }} />
       ))}
     </g>
+  );
+}
+
+interface LiveMotionProps {
+  readonly plan: FlightPlan;
+  readonly drawn: ClusterFrame;
+}
+
+function Flights({ plan, drawn }: LiveMotionProps) {
+  const t = useText();
+  const { trace, playhead } = useSession();
+  const state = useAtPlayhead((_, now) => liveStateAt(plan, now));
+  if (state === '') return null;
+  return (
+    <g data-live-motion aria-hidden>
+      <FrameView frame={liveFrameOf({ ...drawn, trace, t }, plan, playhead.us)} />
+    </g>
+  );
+}
+
+/** Each part renders only while it moves. */
+export function LiveMotion({ plan, drawn }: LiveMotionProps) {
+  return (
+    <>
+      <Flights plan={plan} drawn={drawn} />
+      <FlyingRequests routes={drawn.routes} />
+    </>
   );
 }

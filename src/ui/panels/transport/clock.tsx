@@ -21,13 +21,16 @@ function statusOf(state: SessionState, isInPast: boolean) {
 /** Virtual time, and what playback is doing. The time is written in every frame, outside React. */
 export function Clock() {
   const t = useText();
-  const { playhead } = useSession();
+  const session = useSession();
+  const { playhead } = session;
   const clock = useRef<HTMLOutputElement>(null);
   const status = useSessionState((state) => statusOf(state, playhead.isInPast));
   const speed = useSessionState((state) => formatSpeed(state.speed));
   usePlayhead((us) => {
-    const isRunningLive = playhead.playing && playhead.isLive && playhead.speed >= 1;
-    const text = `${isRunningLive ? Math.floor(us / 1_000_000) : formatClock(us)} s`;
+    const isRunningLive = playhead.playing && playhead.isLive;
+    // In slowed Live, the last digits would have a still picture laid out and painted in every frame.
+    const exact = formatClock(isRunningLive ? session.state.playheadUs : us);
+    const text = `${isRunningLive && playhead.speed >= 1 ? Math.floor(us / 1_000_000) : exact} s`;
     // A new text node would restyle every ancestor that has a `:has()` rule.
     const node = clock.current?.firstChild;
     if (!node) clock.current?.append(text);
