@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { decisionCanvas } from '../../src/ui/session/testing/canvases.ts';
-import { openPage } from './driver/test-browser.ts';
+import { openPage, PLAYGROUND, TestBrowser } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { shareLink } from './support/controls.ts';
 import { buttonOf, captionOf, inspectorOf, nextOf } from './support/regions.ts';
@@ -138,4 +138,15 @@ test('a link opens a failed Outcome, whose Diagnose button leads to the cause', 
   await other.locator('#map').getByRole('button', { name: 'Diagnose', exact: true }).click();
   await expect(inspectorOf(other).getByRole('tab', { name: /^Diagnos/, selected: true })).toBeVisible();
   await expect(inspectorOf(other)).toContainText('nginx:no-such-tag');
+});
+
+test('a Replay whose code cannot be downloaded names that cause', async () => {
+  const browser = new TestBrowser();
+  browser.chunkFails = (name) => name === 'story-reader';
+  const page = await browser.open(PLAYGROUND);
+  await typeLine(page, CREATE);
+  expect(browser.errors).toEqual([]);
+  await replayButton(page).click();
+  await expect(page.locator('body')).toContainText('Replay could not be downloaded');
+  expect(browser.errors.splice(0)).toEqual([expect.stringContaining('story-reader')]);
 });

@@ -24,13 +24,20 @@ const ENGINE_FAILED = { code: 'place.failed.engine' } as const;
 /** How Chromium, Firefox, Safari and Vite report code that could not be downloaded. */
 const DOWNLOAD_FAILED = /dynamically imported module|importing a module script|unable to preload/i;
 
+const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+export const isDownloadFailure = (error: unknown): boolean => DOWNLOAD_FAILED.test(reasonOf(error));
+
 export function failureOf(error: unknown): PlaceStatus {
   if (error instanceof LoadError)
     return { kind: 'failed', cause: error.text === ENGINE_FAILED ? 'engine' : 'other', text: error.text };
-  const reason = error instanceof Error ? error.message : String(error);
-  return DOWNLOAD_FAILED.test(reason)
+  return isDownloadFailure(error)
     ? { kind: 'failed', cause: 'download', text: { code: 'place.failed.download' } }
-    : { kind: 'failed', cause: 'other', text: { code: 'place.failed.other', params: { reason } } };
+    : {
+        kind: 'failed',
+        cause: 'other',
+        text: { code: 'place.failed.other', params: { reason: reasonOf(error) } },
+      };
 }
 
 export class Loader {

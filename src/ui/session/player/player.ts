@@ -6,6 +6,7 @@ import { commandsIn, runningPrompt } from '../../trace/terminal-commands.ts';
 import { CLOSE_UPS, decisionPodOf, isOpenOnCanvas, savedCanvas, without, withView } from '../canvas.ts';
 import { permits } from '../permissions.ts';
 import { isClusterOnScreen } from '../place.ts';
+import { isDownloadFailure } from '../places/loader.ts';
 import type { PlayerHost } from '../player-host.ts';
 import type { PlayerStatus, Replay, SessionState } from '../state.ts';
 import { chapterBefore, moveInLive, unplayedOf } from './chapter-choice.ts';
@@ -531,6 +532,7 @@ export class Player {
 
   #reportFailure(error: unknown): void {
     console.error(error);
-    this.#session.say({ id: 'replay', tone: 'problem', text: { code: 'transport.replay.failed' } });
+    const code = isDownloadFailure(error) ? 'transport.replay.downloadFailed' : 'transport.replay.failed';
+    this.#session.say({ id: 'replay', tone: 'problem', text: { code } });
   }
 }
