@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { LiveClock } from './live-clock.ts';
+import type { TraceWindow } from '../trace/trace-window.ts';
+import { CLUSTER_VIEW, LiveClock } from './live-clock.ts';
 
 const SECOND = 1_000_000;
 
@@ -13,8 +14,17 @@ test('time from a hidden tab is played as the engine computes it', () => {
 test('an idle cluster gets a frame at each half second, and more while its background is shown', () => {
   const idle = { foreground: [], frontierUs: 20 * SECOND };
   const clock = new LiveClock();
-  expect(clock.frameDelayInMs(idle, 10.02 * SECOND, 1, false)).toBe(480);
-  expect(clock.frameDelayInMs(idle, 10.02 * SECOND, 1, true)).toBe(80);
+  expect(clock.frameDelayInMs(idle, 10.02 * SECOND, 1, CLUSTER_VIEW)).toBe(480);
+  expect(clock.frameDelayInMs(idle, 10.02 * SECOND, 1, { ...CLUSTER_VIEW, showsBackground: true })).toBe(80);
+});
+
+test('a recent event asks for every frame only in a view that animates it', () => {
+  const event = { atUs: 10 * SECOND } as TraceWindow['foreground'][number];
+  const busy = { foreground: [event], frontierUs: 20 * SECOND };
+  const clock = new LiveClock();
+  const map = { showsBackground: true, animatesEvents: false };
+  expect(clock.frameDelayInMs(busy, 10.02 * SECOND, 1, CLUSTER_VIEW)).toBe(0);
+  expect(clock.frameDelayInMs(busy, 10.02 * SECOND, 1, map)).toBe(80);
 });
 
 test('batches grow while the engine is behind, and are small again once it has a lead', () => {

@@ -17,6 +17,15 @@ const BATCH_SIZE = { min: 250, max: 4_000 } as const;
 /** With less real time than this computed ahead, throughput matters more than even frames. */
 const LEAD_MIN_IN_US = 250_000;
 
+export interface LiveView {
+  /** Whether it has something that changes all the time, such as heartbeats. */
+  readonly showsBackground: boolean;
+  /** Whether events move in it, or make it glow. */
+  readonly animatesEvents: boolean;
+}
+
+export const CLUSTER_VIEW: LiveView = { showsBackground: false, animatesEvents: true };
+
 export class LiveClock {
   /** Real time that has not been played yet: it passed in a hidden tab, or while an action was applied. */
   backlogInUs = 0;
@@ -55,15 +64,15 @@ export class LiveClock {
     { foreground, frontierUs }: Pick<TraceWindow, 'foreground' | 'frontierUs'>,
     us: number,
     speed: number,
-    showsBackground: boolean,
+    { showsBackground, animatesEvents }: LiveView,
   ): number {
     const periodInUs = IDLE_FRAME_IN_MS[showsBackground ? 'background' : 'clock'] * 1_000 * speed;
     // Frames fall on multiples of the period, so that the clock ticks evenly.
     const untilUs = us - (us % periodInUs) + periodInUs;
     if (this.backlogInUs > 0 || frontierUs < untilUs) return 0;
     const latest = foreground[countUpTo(foreground, untilUs, (event) => event.atUs) - 1];
-    return latest !== undefined && latest.atUs > us - Math.max(GLOW_IN_US * speed, LIVE_MOTION_IN_US)
-      ? 0
-      : Math.ceil((untilUs - us) / speed / 1_000);
+    const isRecent =
+      latest !== undefined && latest.atUs > us - Math.max(GLOW_IN_US * speed, LIVE_MOTION_IN_US);
+    return animatesEvents && isRecent ? 0 : Math.ceil((untilUs - us) / speed / 1_000);
   }
 }

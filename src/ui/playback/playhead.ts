@@ -1,7 +1,7 @@
 import { motionSecondsOf, type StoryStep, storyStepAt } from '../narration/story-step.ts';
 import { bookmarksOf } from './bookmarks.ts';
 import type { FrameSource } from './frames.ts';
-import { LiveClock } from './live-clock.ts';
+import { CLUSTER_VIEW, LiveClock, type LiveView } from './live-clock.ts';
 import { MotionClock } from './motion-clock.ts';
 import type { PaceMap } from './pace.ts';
 import { advanceAtReadingPace } from './reading-pace.ts';
@@ -27,8 +27,8 @@ export interface PlayheadOptions {
   readonly secondsOf?: (storyStep: StoryStep) => number;
   /** If false, a step goes straight to the end of its motion. */
   readonly playsMotions?: () => boolean;
-  /** Whether the page shows something that changes all the time, such as heartbeats. */
-  readonly showsBackground?: () => boolean;
+  /** Decides how many frames Live needs. */
+  readonly liveView?: () => LiveView;
   /** The telling's own answer to "does more come behind the last beat?"; null = the free story's rule. */
   readonly onward?: () => boolean | null;
   /** Whether what is told next comes by itself, however long the cluster takes. */
@@ -79,8 +79,6 @@ export class Playhead {
   readonly speeds = { live: 1, story: 1 };
   /** In a chapter, only the player moves `playedToUs`. */
   isReplaying = false;
-  /** In Live, frames are far apart while nothing moves. */
-  isIdle = false;
 
   readonly #options: PlayheadOptions;
   readonly #shown: ShownTraces;
@@ -481,11 +479,10 @@ export class Playhead {
 
   #schedule(): void {
     if (this.#stopFrame !== null) return;
-    const { trace, showsBackground } = this.#options;
+    const { trace, liveView } = this.#options;
     const delayInMs = this.isLive
-      ? this.#live.frameDelayInMs(trace, this.us, this.speed, showsBackground?.() ?? false)
+      ? this.#live.frameDelayInMs(trace, this.us, this.speed, liveView?.() ?? CLUSTER_VIEW)
       : 0;
-    this.isIdle = delayInMs > 0;
     this.#stopFrame = this.#options.frames.request((nowInMs) => {
       this.#stopFrame = null;
       if (!this.playing) return;

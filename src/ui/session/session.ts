@@ -190,10 +190,14 @@ export class Session {
       storySteps: () => this.storySteps,
       secondsOf: (step) => source()?.secondsOf?.(step) ?? captionSeconds(step, this.state),
       playsMotions: () => !this.state.reducedMotion,
-      showsBackground: () =>
-        isOpenOnCanvas(this.state, 'inside') ||
-        viewOf(this.state) === 'architecture' ||
-        isSending(clientsAt(this.trace, this.playhead.us)),
+      liveView: () => ({
+        showsBackground:
+          isOpenOnCanvas(this.state, 'inside') ||
+          viewOf(this.state) === 'architecture' ||
+          isSending(clientsAt(this.trace, this.playhead.us)),
+        // The map of one cluster draws only states.
+        animatesEvents: this.state.canvas.kind !== 'architecture' || this.state.clusters.length > 0,
+      }),
       onward: () => source()?.onward?.() ?? null,
       awaits: () => source()?.awaits?.() ?? false,
       ownMarks: () => userBookmarksOnBranch(this.state).map((mark) => mark.atUs),
