@@ -1,5 +1,6 @@
 /** What a place uses to get its cluster ready. Everything stops at the next wait when the user leaves. */
 import type { TranslatableText } from '../../kit/i18n.ts';
+import { isDownloadFailure } from '../download-failure.ts';
 import type { LOADING_STAGES, Place, PlaceStatus } from '../place.ts';
 import type { Session } from '../session.ts';
 import { isEngineUp, type SessionState } from '../state.ts';
@@ -21,23 +22,13 @@ export class LoadError extends Error {
 
 const ENGINE_FAILED = { code: 'place.failed.engine' } as const;
 
-/** How Chromium, Firefox, Safari and Vite report code that could not be downloaded. */
-const DOWNLOAD_FAILED = /dynamically imported module|importing a module script|unable to preload/i;
-
-const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
-
-export const isDownloadFailure = (error: unknown): boolean => DOWNLOAD_FAILED.test(reasonOf(error));
-
 export function failureOf(error: unknown): PlaceStatus {
   if (error instanceof LoadError)
     return { kind: 'failed', cause: error.text === ENGINE_FAILED ? 'engine' : 'other', text: error.text };
+  const reason = error instanceof Error ? error.message : String(error);
   return isDownloadFailure(error)
     ? { kind: 'failed', cause: 'download', text: { code: 'place.failed.download' } }
-    : {
-        kind: 'failed',
-        cause: 'other',
-        text: { code: 'place.failed.other', params: { reason: reasonOf(error) } },
-      };
+    : { kind: 'failed', cause: 'other', text: { code: 'place.failed.other', params: { reason } } };
 }
 
 export class Loader {
