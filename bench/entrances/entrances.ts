@@ -6,12 +6,13 @@ import { BROWSER_FLAGS, findBrowser } from '../../scripts/browser/browser.ts';
 import { buildPrepared, serve } from '../../scripts/cli/serve.ts';
 import { ROOT } from '../bundled.ts';
 import { buildCheckout } from '../other-commit.ts';
-import { medianOf, ratioOf } from '../statistics.ts';
+import { type Estimate, estimateOf, medianOf, ratioOf } from '../statistics.ts';
 import { openSlowLink } from './slow-link.ts';
-import { type Entrance, ENTRANCES, timeVisit, type Waits } from './visit.ts';
+import { ENTRANCES, timeVisit, type Waits } from './visit.ts';
 
 interface Condition {
   readonly name: string;
+  /** Without `--against`. */
   readonly visits: number;
   readonly isOneCore?: boolean;
   readonly bitsPerSecond?: number;
@@ -22,6 +23,11 @@ const CONDITIONS: readonly Condition[] = [
   { name: 'one core', visits: 1, isOneCore: true },
   { name: '10 Mbit/s', visits: 1, bitsPerSecond: 10_000_000 },
 ];
+
+/** An entrance that is more than a tenth slower than at the other commit is a regression. */
+const RATIO_LIMIT = 1.1;
+const MIN_PAIRS = 5;
+const MAX_PAIRS = 15;
 
 const print = (row: object): void =>
   void process.stdout.write(`${JSON.stringify({ bench: 'entrances', ...row })}\n`);
@@ -40,21 +46,58 @@ async function launch(isOneCore: boolean): Promise<Browser | undefined> {
   return start().finally(() => taskset(mask.toString(16)));
 }
 
-/** The median wait for each address. They take turns, because a machine's speed drifts. */
-async function waitsOf(
-  browser: Browser,
-  urls: readonly string[],
-  entrance: Entrance,
-  visits: number,
-): Promise<readonly Waits[]> {
-  const sides = urls.map((url) => ({ url, waits: [] as Waits[] }));
-  for (let visit = 0; visit < visits; visit += 1)
-    for (const { url, waits } of visit % 2 === 0 ? sides : sides.toReversed())
-      waits.push(await timeVisit(browser, url, entrance));
-  return sides.map(({ waits }) => ({
-    firstInMs: medianOf(waits.map(({ firstInMs }) => firstInMs)),
-    readyInMs: medianOf(waits.map(({ readyInMs }) => readyInMs)),
-  }));
+const mediansOf = (visits: readonly Waits[]): Waits => ({
+  firstInMs: medianOf(visits.map(({ firstInMs }) => firstInMs)),
+  readyInMs: medianOf(visits.map(({ readyInMs }) => readyInMs)),
+});
+
+type Visit = (url: string) => Promise<Waits>;
+
+interface Result {
+  readonly own: Waits;
+  /** More fields for the row. */
+  readonly comparison?: object;
+}
+
+async function timeAlone(visit: Visit, url: string, count: number): Promise<Result> {
+  const visits: Waits[] = [];
+  while (visits.length < count) visits.push(await visit(url));
+  return { own: mediansOf(visits) };
+}
+
+/** Visits in pairs, because a machine's speed drifts, until both ratios are clearly on one side of the limit. */
+async function compare(visit: Visit, ownUrl: string, theirUrl: string): Promise<Result> {
+  const pairs: { readonly own: Waits; readonly theirs: Waits }[] = [];
+  const estimate = (wait: keyof Waits): Estimate =>
+    estimateOf(pairs.map(({ own, theirs }) => own[wait] / theirs[wait]));
+  const isInDoubt = (wait: keyof Waits): boolean => {
+    const { low, high } = estimate(wait);
+    return low <= RATIO_LIMIT && high > RATIO_LIMIT;
+  };
+  while (
+    pairs.length < MIN_PAIRS ||
+    (pairs.length < MAX_PAIRS && (isInDoubt('firstInMs') || isInDoubt('readyInMs')))
+  )
+    pairs.push(
+      pairs.length % 2 === 0
+        ? { own: await visit(ownUrl), theirs: await visit(theirUrl) }
+        : { theirs: await visit(theirUrl), own: await visit(ownUrl) },
+    );
+  const against = mediansOf(pairs.map(({ theirs }) => theirs));
+  const first = estimate('firstInMs');
+  const ready = estimate('readyInMs');
+  return {
+    own: mediansOf(pairs.map(({ own }) => own)),
+    comparison: {
+      against_wait_ms: against.firstInMs,
+      against_ready_ms: against.readyInMs,
+      pairs: pairs.length,
+      ratio: first.ratio,
+      interval: [first.low, first.high],
+      ready_ratio: ready.ratio,
+      ready_interval: [ready.low, ready.high],
+    },
+  };
 }
 
 async function measure(
@@ -68,11 +111,18 @@ async function measure(
     bitsPerSecond === undefined
       ? []
       : await Promise.all(served.map((url) => openSlowLink(url, bitsPerSecond)));
-  const urls = links.length > 0 ? links.map(({ url }) => url) : served;
+  const [ownUrl, theirUrl] = (links.length > 0 ? links.map(({ url }) => url) : served) as readonly [
+    string,
+    string?,
+  ];
   try {
     let firstPictureInMs: number | undefined;
     for (const entrance of ENTRANCES) {
-      const [own, theirs] = (await waitsOf(browser, urls, entrance, visits)) as readonly [Waits, Waits?];
+      const visit: Visit = (url) => timeVisit(browser, url, entrance);
+      const { own, comparison } =
+        theirUrl === undefined
+          ? await timeAlone(visit, ownUrl, visits)
+          : await compare(visit, ownUrl, theirUrl);
       firstPictureInMs ??= own.firstInMs;
       print({
         condition: name,
@@ -80,12 +130,7 @@ async function measure(
         wait_ms: own.firstInMs,
         of_first_picture: ratioOf(own.firstInMs, firstPictureInMs),
         ready_ms: own.readyInMs,
-        ...(theirs && {
-          against_wait_ms: theirs.firstInMs,
-          against_ready_ms: theirs.readyInMs,
-          ratio: ratioOf(own.firstInMs, theirs.firstInMs),
-          ready_ratio: ratioOf(own.readyInMs, theirs.readyInMs),
-        }),
+        ...comparison,
       });
     }
   } finally {

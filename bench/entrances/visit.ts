@@ -94,9 +94,18 @@ export const ENTRANCES: readonly Entrance[] = [
 /** Runs in the page, because polling from outside would add load and delay. */
 async function timeStages([stages, readingInMs]: readonly [readonly Stage[], number]): Promise<void> {
   const sleep = (inMs: number) => new Promise((wake) => setTimeout(wake, inMs));
-  const until = async (isSo: () => boolean) => {
-    while (!isSo()) await sleep(20);
-  };
+  // A timer would queue behind the page's long tasks, and miss the frame that first shows the change.
+  const until = (isSo: () => boolean) =>
+    new Promise<void>((resolve) => {
+      const observer = new MutationObserver(check);
+      function check() {
+        if (!isSo()) return;
+        observer.disconnect();
+        resolve();
+      }
+      observer.observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
+      check();
+    });
   const controlOf = (text: string) =>
     [...document.querySelectorAll<HTMLElement>('button:enabled, a')].find(({ textContent }) =>
       textContent.includes(text),
@@ -109,8 +118,10 @@ async function timeStages([stages, readingInMs]: readonly [readonly Stage[], num
   for (const [i, { shown, early, text, click, hash }] of stages.entries()) {
     if (i > 0) await sleep(readingInMs).then(() => (startMs = performance.now()));
     if (hash !== undefined) location.assign(hash);
-    if (click !== undefined)
-      await until(() => controlOf(click) !== undefined).then(() => controlOf(click)?.click());
+    if (click !== undefined) {
+      while (controlOf(click) === undefined) await sleep(20);
+      controlOf(click)?.click();
+    }
     const isReady = () =>
       shown.every(has) &&
       !has('[data-place-status="loading"], [data-loading="true"]') &&
