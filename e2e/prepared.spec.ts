@@ -1,4 +1,5 @@
 /** Links open with what the build has prepared (docs/develop/prepared-runs.md). */
+import { setTimeout } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from './support/axe.ts';
 import { holdEngine, holdFiles } from './support/hold-engine.ts';
@@ -42,6 +43,23 @@ test('the map and an embed have posters, and leaving removes them', async ({ pag
   await page.getByRole('radio', { name: 'Labs' }).click();
   await expect(posterOf(page)).toHaveCount(0);
   release();
+});
+
+test("the Playground asks for the scene's code only after the terminal's has arrived", async ({ page }) => {
+  const order = new Set<string>();
+  await page.route(/\/xterm-[\w-]+\.js/, async (route) => {
+    // A slow download gives the rest of the page time to ask for its own files.
+    await setTimeout(2000);
+    order.add('terminal');
+    await route.continue();
+  });
+  page.on('request', (request) => {
+    if (/\/for-(?:pod-)?scene/.test(request.url())) order.add('scene');
+  });
+  await page.goto('/?mode=playground', { waitUntil: 'commit' });
+  await expect(page.locator('#map svg text').first()).toBeVisible();
+  await expect(page.locator('.xterm-helper-textarea')).toBeAttached();
+  expect([...order]).toEqual(['terminal', 'scene']);
 });
 
 test('without its files, a lesson is simulated', async ({ page }) => {

@@ -13,7 +13,7 @@ const isStarter = (id: string): boolean => normalizePath(id) === STARTER;
 /** What each entrance loads after the page itself. Modules that the same entrances need share a chunk. */
 const ROOTS: Readonly<Record<string, readonly string[]>> = {
   pod: ['ui/scene/pod-scene.tsx'],
-  terminal: ['ui/panels/terminal/terminal-view.tsx'],
+  terminal: ['ui/panels/terminal/terminal-view.tsx', 'ui/panels/terminal/prompt/preview.tsx'],
   scene: [
     'ui/scene/stage.tsx',
     'ui/learn/player/lesson-layer.tsx',
