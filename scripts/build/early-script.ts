@@ -36,7 +36,7 @@ export function earlyScriptPlugin(): Plugin {
       this.emitFile({ type: 'asset', fileName, source });
       tag = `<script src="./${fileName}"></script>`;
     },
-    // It blocks the parser. Before the page's module it would delay that download, and behind a style sheet wait for it.
-    transformIndexHtml: (html) => html.replace(/<link rel="stylesheet"|<\/head>/, `${tag}\n    $&`),
+    // It blocks the parser, and with it every later download. The first paint waits for the style sheet anyway.
+    transformIndexHtml: (html) => html.replace('</head>', `  ${tag}\n  </head>`),
   };
 }
