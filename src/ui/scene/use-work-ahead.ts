@@ -6,6 +6,8 @@ import { preloadStoryReader } from '../session/player/load-chapter.ts';
 import { isDrawnStep } from '../story/stage-step.ts';
 
 const PAUSE_IN_MS = 20;
+/** On one core, loading a story's code would delay the cluster's first picture. */
+const READ_AHEAD_DELAY_IN_MS = 700;
 
 /** `doPart` returns whether work is left. */
 function runInParts(doPart: () => boolean, signal: AbortSignal): void {
@@ -24,11 +26,16 @@ function useReadAhead(isWanted: boolean): void {
   useEffect(() => {
     if (!isReady) return undefined;
     const stop = new AbortController();
-    void preloadStoryReader().then((reader) => {
-      const untilUs = session.playhead.us;
-      if (reader) runInParts(() => reader.readAhead(session.trace, untilUs), stop.signal);
-    });
-    return () => stop.abort();
+    const timer = setTimeout(() => {
+      void preloadStoryReader().then((reader) => {
+        const untilUs = session.playhead.us;
+        if (reader) runInParts(() => reader.readAhead(session.trace, untilUs), stop.signal);
+      });
+    }, READ_AHEAD_DELAY_IN_MS);
+    return () => {
+      clearTimeout(timer);
+      stop.abort();
+    };
   }, [session, isReady]);
 }
 
