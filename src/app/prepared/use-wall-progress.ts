@@ -4,19 +4,18 @@ const FRAME_IN_MS = 1000 / 60;
 
 /** Goes from 0 to 1 in real time, for a recorded motion. It waits at 0 while `seconds` is undefined. */
 export function useWallProgress(seconds: number | undefined, onEnd: () => void): number {
-  const [progress, setProgress] = useState(0);
+  // The render that starts the motion is its first frame. Frames are scarce while the page loads.
+  const [elapsedInMs, setElapsedInMs] = useState(FRAME_IN_MS);
   useEffect(() => {
     if (seconds === undefined) return undefined;
-    let startMs: number | undefined;
+    const startMs = performance.now();
     let request = requestAnimationFrame(function tick(nowMs) {
-      // The first frame already moves.
-      startMs ??= nowMs - FRAME_IN_MS;
-      const share = seconds === 0 ? 1 : (nowMs - startMs) / (seconds * 1000);
-      setProgress(Math.min(1, share));
-      if (share < 1) request = requestAnimationFrame(tick);
+      const latestInMs = FRAME_IN_MS + Math.max(0, nowMs - startMs);
+      setElapsedInMs(latestInMs);
+      if (latestInMs < seconds * 1000) request = requestAnimationFrame(tick);
       else onEnd();
     });
     return () => cancelAnimationFrame(request);
   }, [seconds, onEnd]);
-  return progress;
+  return seconds === undefined ? 0 : Math.min(1, elapsedInMs / (seconds * 1000));
 }
