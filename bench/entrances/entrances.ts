@@ -27,7 +27,7 @@ const CONDITIONS: readonly Condition[] = [
 /** An entrance that is more than a tenth slower than at the other commit is a regression. */
 const RATIO_LIMIT = 1.1;
 const MIN_PAIRS = 5;
-const MAX_PAIRS = 15;
+const MAX_PAIRS = 25;
 
 const print = (row: object): void =>
   void process.stdout.write(`${JSON.stringify({ bench: 'entrances', ...row })}\n`);
