@@ -168,6 +168,24 @@ test('an assignment that is being written survives a reload', async () => {
   await expect(field(page, 'Link to the assignment')).toHaveValue(link);
 });
 
+test('a name that was typed for one assignment does not fill the field of another', async () => {
+  const page = await openPage('/?mode=labs&page=assignments');
+  await field(page, 'Title').fill('Week 1');
+  await filePicker(page).setInputFiles(new File([OWN_LAB], 'answer.lab'));
+  const first = await assignmentLink(page);
+  await field(page, 'Title').fill('Week 2');
+  await page.eventually(() => assignmentLink(page)).not.toBe(first);
+  const second = await assignmentLink(page);
+
+  await page.goto(first);
+  await field(page, 'Your name').fill('张三');
+  await page.goto(second);
+  await expect(page.getByRole('heading', { name: 'Week 2' })).toBeVisible();
+  await expect(field(page, 'Your name')).toHaveValue('');
+  await page.goto(first);
+  await expect(field(page, 'Your name')).toHaveValue('张三');
+});
+
 test('the assignment form warns of a due date in the past', async () => {
   const page = await openPage('/?mode=labs&page=assignments');
   const due = page.locator('input[type="datetime-local"]');

@@ -76,11 +76,9 @@ interface NameFormProps {
 function NameForm({ assignment, runs }: NameFormProps) {
   const t = useText();
   const session = useSession();
-  const started = useMemo(() => {
-    const record = runOf(assignment, '').handIn?.assignment;
-    return runs.flatMap(({ run }) => (run.handIn?.assignment === record ? [run] : []));
-  }, [assignment, runs]);
-  const name = useTypedName() ?? started[0]?.handIn?.student ?? '';
+  const record = useMemo(() => runOf(assignment, '').handIn?.assignment ?? '', [assignment]);
+  const started = runs.flatMap(({ run }) => (run.handIn?.assignment === record ? [run] : []));
+  const name = useTypedName(record) ?? started[0]?.handIn?.student ?? '';
   const resumed = started.find(({ handIn }) => nameKey(handIn?.student ?? '') === nameKey(name));
   return (
     <form
@@ -98,7 +96,7 @@ function NameForm({ assignment, runs }: NameFormProps) {
             maxLength={NAME_LENGTH_MAX}
             autoComplete="name"
             aria-describedby="name-detail"
-            onChange={(event) => setTypedName(event.target.value)}
+            onChange={(event) => setTypedName({ assignment: record, name: event.target.value })}
           />
         </label>
         <Button type="submit" look="primary" icon={Play} disabled={nameKey(name) === ''}>
