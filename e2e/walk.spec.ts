@@ -119,6 +119,22 @@ const PAST_FAULTS: readonly PastFault[] = [
       await button.waitFor();
     },
   },
+  {
+    name: 'a notice moves off the control that has the keyboard’s focus',
+    size: '1280x720',
+    entrance: '/#a-draw-in-etcd:2',
+    open: async (page) => {
+      await page.getByRole('button', { name: /^Terminal/ }).click();
+      await page.locator('.xterm').click();
+      for (const name of ['a', 'b', 'c']) {
+        await page.keyboard.type(`kubectl run ${name} --image=nginx:1.27\n`);
+        await page.getByRole('button', { name: `Replay: kubectl run ${name}` }).waitFor();
+      }
+      await page.getByText('You changed the cluster').waitFor();
+      await page.getByRole('button', { name: 'Replay: kubectl run b' }).focus();
+    },
+    thenMove: { kind: 'press', key: 'Tab', times: 1 },
+  },
   ...(['1366x768', '1920x1080'] as const).map(
     (size): PastFault => ({
       name: `a lab’s Evidence panel and terminal fit ${size}`,

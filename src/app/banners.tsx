@@ -9,6 +9,7 @@ import { ANY_TARGET } from '../ui/session/any-target.ts';
 import { ReplayProgressBar } from '../ui/widgets/replay-progress.tsx';
 import { BannerActions, WaitingInputBanner } from './banner-actions.tsx';
 import css from './shell.module.css';
+import { useClearOfFocus } from './use-clear-of-focus.ts';
 
 /** On a phone, notes about having switched the branch or the cluster would cover the map. */
 const DESKTOP_ONLY: ReadonlySet<string> = new Set(['branch', 'world']);
@@ -23,8 +24,9 @@ export function Banners({ inCorner }: { readonly inCorner: boolean }) {
   // The map does not show the session yet, so the progress bar may cover it.
   const isLoading = useSessionState((state) => state.engine === 'starting' && state.progress !== null);
   const isOnScreen = useSessionState(isClusterOnScreen);
+  const ref = useClearOfFocus();
   return (
-    <div className={css.banners} role="status" data-corner={inCorner && !isLoading}>
+    <div ref={ref} className={css.banners} role="status" data-corner={inCorner && !isLoading}>
       {busy && (
         <div className={css.banner}>
           <p>{t('shell.banner.busy')}</p>
