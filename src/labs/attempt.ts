@@ -24,6 +24,8 @@ export interface Attempt extends LabRef {
   /** Real time, as measured by the student's page. */
   readonly spentInSeconds: number;
   readonly isSubmitted: boolean;
+  /** When the task ended, in Unix time by the student's clock. Absent in hand-ins before 2.0.0. */
+  readonly finishedInMs?: number | undefined;
   /** The `LAB_REVISION` at which it was started. Absent for revision 1. */
   readonly revision?: number | undefined;
   /** In a hand-in: the score that the student's page showed. It is a claim, and is only compared. */

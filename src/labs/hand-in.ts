@@ -29,10 +29,23 @@ export const timeSpentInSeconds = ({ attempts }: HandIn): number =>
 export const hintsOpened = ({ attempts }: HandIn): number =>
   attempts.reduce((sum, { hints }) => sum + hints, 0);
 
+/** When the last task ended. Undefined unless every attempt says when it did. */
+export function finishTimeInMs({ attempts }: HandIn): number | undefined {
+  const latestInMs = Math.max(...attempts.map(({ finishedInMs }) => finishedInMs ?? Infinity));
+  return Number.isFinite(latestInMs) ? latestInMs : undefined;
+}
+
 const flag = (name: string, params: Text['params'] = {}): Text => ({ code: `grading.flag.${name}`, params });
 
 const listOf = (names: readonly string[]): string =>
   names.slice(0, NAMES_SHOWN_MAX).join(', ') + (names.length > NAMES_SHOWN_MAX ? ', …' : '');
+
+function latenessOf(handIn: HandIn, { dueInMs }: AssignmentOutline): readonly Text[] {
+  const finishedInMs = finishTimeInMs(handIn);
+  const lateInMs = (finishedInMs ?? handIn.madeInMs) - (dueInMs ?? Infinity);
+  const hours = Math.floor(lateInMs / 3_600_000);
+  return lateInMs > 0 ? [flag(finishedInMs === undefined ? 'createdLate' : 'late', { hours })] : [];
+}
 
 /** How a hand-in departs from the assignment that it is graded against. */
 export function* flagsOf(handIn: HandIn, expected: AssignmentOutline, release: string): Iterable<Text> {
@@ -48,8 +61,7 @@ export function* flagsOf(handIn: HandIn, expected: AssignmentOutline, release: s
   if (foreign.length > 0) yield flag('otherVariant', { labs: listOf(foreign.map(({ id }) => id)) });
   const overInSeconds = timeSpentInSeconds(handIn) - (expected.limitInSeconds ?? Infinity);
   if (overInSeconds > GRACE_IN_SECONDS) yield flag('overTime', { minutes: Math.ceil(overInSeconds / 60) });
-  const lateInMs = handIn.madeInMs - (expected.dueInMs ?? Infinity);
-  if (lateInMs > 0) yield flag('late', { hours: Math.floor(lateInMs / 3_600_000) });
+  yield* latenessOf(handIn, expected);
   // Such an attempt escapes the later checks, so the teacher must know even if the release is the same.
   const earlier = attempts.filter(
     ({ revision = 1, actions }) => revision < LAB_REVISION && actions.length > 0,

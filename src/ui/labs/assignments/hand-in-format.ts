@@ -48,6 +48,7 @@ export const attemptRecord = ({
   hints,
   spentInSeconds,
   isSubmitted,
+  finishedInMs,
   revision,
   seenScore,
   actions,
@@ -59,6 +60,7 @@ export const attemptRecord = ({
   hints,
   spentInSeconds: Math.round(spentInSeconds),
   isSubmitted,
+  finished: finishedInMs === undefined ? undefined : new Date(finishedInMs).toISOString(),
   seenScore,
   actions: actions
     .filter(({ atUs, action }) => atUs <= endUs && isStudentAction(action))
@@ -113,16 +115,18 @@ const attemptFields = openMapping({
   hints: integer(0, HINT_COSTS.length),
   spentInSeconds: integer(0, SPENT_MAX_IN_SECONDS),
   isSubmitted: flag,
+  finished: v.optional(time),
   seenScore: v.optional(integer(0, FULL_SCORE)),
   revision: v.optional(integer(1, Number.MAX_SAFE_INTEGER)),
 });
 
-export const attempt = convert(attemptFields, (fields, report) => {
+export const attempt = convert(attemptFields, ({ finished, ...fields }, report) => {
   const { id, actions, endUs } = fields;
   if (endUs > END_MAX_IN_US)
     return report(message('assignment.bad.long', { id, most: LIMITS.handInLabInHours }));
   const misplaced = actions.findIndex(({ atUs }, i) => atUs < (actions[i - 1]?.atUs ?? 0) || atUs > endUs);
-  return misplaced < 0 ? fields : report(message('assignment.bad.order'), 'actions', misplaced);
+  if (misplaced >= 0) return report(message('assignment.bad.order'), 'actions', misplaced);
+  return { ...fields, ...(finished !== undefined && { finishedInMs: finished }) };
 });
 
 const handIn: Schema<HandIn> = convert(

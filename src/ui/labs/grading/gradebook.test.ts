@@ -169,7 +169,7 @@ test('flags what departs from the assignment', async () => {
     ['alteredAssignment', 'alteredLab'],
     ['otherVariant'],
     ['overTime'],
-    ['late'],
+    ['createdLate'],
     ['otherRelease'],
     ['changedKubeconfig', 'earlierRevision'],
   ]);
@@ -216,8 +216,8 @@ test('sorts rows, counts failed checks and exports both', async () => {
     ['created', 1],
   ]);
   expect(resultsCsv(table, table.rows, translatorFor('en')).split('\r\n').slice(1, 4)).toEqual([
-    '"张三",0,50,50,4,0,"2026-09-29T00:00:00.000Z","","answer/value","张三.json"',
-    '"李四",0,0,0,4,0,"2026-09-29T00:00:00.000Z","","answer/created answer/value","李四.json"',
-    `"'=A1",0,100,100,4,0,"2026-09-29T00:00:00.000Z","","","'=A1.json"`,
+    '"张三",0,50,50,4,0,"2026-09-29T00:00:00.000Z","","answer/value","张三.json",',
+    '"李四",0,0,0,4,0,"2026-09-29T00:00:00.000Z","","answer/created answer/value","李四.json",',
+    `"'=A1",0,100,100,4,0,"2026-09-29T00:00:00.000Z","","","'=A1.json",`,
   ]);
 });

@@ -43,8 +43,10 @@ export function resultsCsv({ columns, outline }: ResultTable, rows: readonly Row
     t('grading.column.flags'),
     t('grading.csv.failed'),
     t('grading.csv.file'),
+    // New columns go last, because programs read the others by position.
+    t('grading.csv.finished'),
   ];
-  const lines = rows.map(({ entry, cells, total, spentInSeconds, hints, flags }) => [
+  const lines = rows.map(({ entry, cells, total, spentInSeconds, hints, finishedInMs, flags }) => [
     entry.handIn.student,
     ...cells.map(scoreOf),
     total,
@@ -55,6 +57,7 @@ export function resultsCsv({ columns, outline }: ResultTable, rows: readonly Row
     flags.map((flag) => `${t.say(flag)}: ${t.say({ ...flag, code: `${flag.code}.detail` })}`).join('\n'),
     cells.flatMap(failedChecksIn).join(' '),
     entry.name,
+    finishedInMs === undefined ? null : new Date(finishedInMs).toISOString(),
   ]);
   return encodeCsv([header, ...lines]);
 }

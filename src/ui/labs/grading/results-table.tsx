@@ -90,6 +90,7 @@ export function ResultsSection({ table, isGrading, onRemove }: SectionProps) {
                 </SortHeader>
                 <SortHeader by="time">{t('grading.column.time')}</SortHeader>
                 {!isExam && <SortHeader by="hints">{t('grading.column.hints')}</SortHeader>}
+                <SortHeader by="finished">{t('grading.column.finished')}</SortHeader>
                 <SortHeader by="flags">{t('grading.column.flags')}</SortHeader>
                 <th scope="col">
                   <span className="unseen">{t('grading.assignment.unload')}</span>
@@ -159,6 +160,17 @@ function ExamResult({ percent }: { readonly percent: number | null }) {
   );
 }
 
+function FinishTime({ atInMs }: { readonly atInMs: number | undefined }) {
+  const t = useText();
+  if (atInMs === undefined) return <span className="t3">{t('grading.cell.unrecorded')}</span>;
+  const date = new Date(atInMs);
+  return (
+    <time dateTime={date.toISOString()} title={date.toLocaleString(t.locale)}>
+      {date.toLocaleString(t.locale, { month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit' })}
+    </time>
+  );
+}
+
 function StudentRow({
   row,
   isExam,
@@ -185,6 +197,9 @@ function StudentRow({
       <td className={css.total}>{isExam ? <ExamResult percent={percentOf(row)} /> : row.total}</td>
       <td>{formatElapsed(row.spentInSeconds * 1_000)}</td>
       {!isExam && <td>{row.hints}</td>}
+      <td>
+        <FinishTime atInMs={row.finishedInMs} />
+      </td>
       <td data-column="flags">
         {row.flags.length > 0 && (
           <details>

@@ -8,7 +8,13 @@ import {
 } from '../../../labs/assignment.ts';
 import { failedChecksOf } from '../../../labs/attempt.ts';
 import type { Localized } from '../../../labs/format/lab.ts';
-import { flagsOf, hintsOpened, similaritiesAmong, timeSpentInSeconds } from '../../../labs/hand-in.ts';
+import {
+  finishTimeInMs,
+  flagsOf,
+  hintsOpened,
+  similaritiesAmong,
+  timeSpentInSeconds,
+} from '../../../labs/hand-in.ts';
 import type { Text } from '../../../protocol/text.ts';
 import {
   attemptAt,
@@ -36,6 +42,7 @@ export interface Row {
   readonly total: number | null;
   readonly spentInSeconds: number;
   readonly hints: number;
+  readonly finishedInMs: number | undefined;
   readonly flags: readonly Text[];
 }
 
@@ -94,6 +101,7 @@ export function resultTables(state: GradingState, release: string): readonly Res
         total: scores.length < cells.length ? null : scores.reduce((sum, score) => sum + score, 0),
         spentInSeconds: timeSpentInSeconds(handIn),
         hints: hintsOpened(handIn),
+        finishedInMs: finishTimeInMs(handIn),
         flags: [
           ...cells.flatMap((cell) => (cell.kind === 'graded' ? uncertaintyFlagsOf(cell) : [])),
           ...flagsOf(handIn, outline, release),
@@ -124,14 +132,14 @@ export function failedChecks({ columns, rows }: ResultTable): readonly FailedChe
 
 export interface SortOrder {
   /** A number is the index of a lab. */
-  readonly by: 'name' | 'total' | 'time' | 'hints' | 'flags' | number;
+  readonly by: 'name' | 'total' | 'time' | 'hints' | 'finished' | 'flags' | number;
   readonly isDescending: boolean;
 }
 
 function sortValueOf(row: Row, by: SortOrder['by']): number {
   if (typeof by === 'number') return scoreOf(row.cells[by]) ?? -1;
-  const { total, spentInSeconds, hints, flags } = row;
-  return { name: 0, total: total ?? -1, time: spentInSeconds, hints, flags: flags.length }[by];
+  const { total, spentInSeconds, hints, finishedInMs: finished = 0, flags } = row;
+  return { name: 0, total: total ?? -1, time: spentInSeconds, hints, finished, flags: flags.length }[by];
 }
 
 /** Ties are ordered by name. Chinese names are ordered by pinyin. */

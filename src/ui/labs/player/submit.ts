@@ -7,7 +7,14 @@ import type { Session } from '../../session/session.ts';
 import { recordGrade } from '../progress/store.ts';
 import { type ConnectEngine, checkByReplay, checkLab } from '../state/check-lab.ts';
 import { isSingleLab } from '../state/run.ts';
-import { currentTask, type LabsState, type LabTask, labsStore, updateTask } from '../state/store.ts';
+import {
+  currentTask,
+  endedAttempt,
+  type LabsState,
+  type LabTask,
+  labsStore,
+  updateTask,
+} from '../state/store.ts';
 import { recordAttempt } from './follow-task.ts';
 import { keepTypedFiles } from './keep-typed-files.ts';
 import { catchUpWithClock } from './time-spent.ts';
@@ -32,12 +39,12 @@ function finalResults(
 const unstableIn = ({ results }: Grade, live: readonly CheckResult[]): CheckResult | undefined =>
   results.find(({ id, passed }) => !passed && live.some((one) => one.id === id && one.passed));
 
-function storeGrade({ lab, attempt }: LabTask, grade: Grade, isSubmitted: boolean): void {
+function storeGrade({ lab, attempt }: LabTask, grade: Grade): void {
   const { run, review } = labsStore.getState();
   updateTask(lab, (task) => ({
     grade,
     unstableId: unstableIn(grade, task.live)?.id,
-    attempt: isSubmitted ? { ...attempt, isSubmitted } : task.attempt,
+    attempt: attempt.isSubmitted ? attempt : task.attempt,
   }));
   if (run === null || review !== null) return;
   recordGrade(lab, attempt, grade, run.mode);
@@ -61,7 +68,7 @@ const taskOf = (lab: Lab): LabTask | undefined => labsStore.getState().tasks.fin
 /** Grades the current task. It ends if it passes, in exam mode, and if the student gives up. */
 export function submitTask(connect: ConnectEngine, { givesUp = false } = {}): Promise<void> {
   return whileSubmitting(async () => {
-    const { session, run } = labsStore.getState();
+    const { session, run, deadlineInMs } = labsStore.getState();
     const lab = currentTask()?.lab;
     if (session === null || lab === undefined) return;
     session.player.leave();
@@ -70,6 +77,7 @@ export function submitTask(connect: ConnectEngine, { givesUp = false } = {}): Pr
     catchUpWithClock();
     const task = taskOf(lab);
     if (task === undefined) return;
+    const ended = { ...task, attempt: endedAttempt(task.attempt, Date.now(), deadlineInMs) };
     // Time stands still meanwhile, so that the debrief ends where the graded attempt does.
     session.playhead.pause();
     const results = await finalResults(connect, task, session).finally(() => {
@@ -78,7 +86,7 @@ export function submitTask(connect: ConnectEngine, { givesUp = false } = {}): Pr
     const grade = gradeOf(lab, results, task.attempt.hints);
     const endsTask = grade.passed || givesUp || run?.mode === 'exam';
     if (endsTask) session.playhead.pause();
-    storeGrade(task, grade, endsTask);
+    storeGrade(endsTask ? ended : task, grade);
   });
 }
 
@@ -98,7 +106,7 @@ export function finishRun(): void {
     .tasks.map((task) =>
       task.attempt.isSubmitted
         ? task
-        : { ...task, grade: null, attempt: { ...task.attempt, isSubmitted: true } },
+        : { ...task, grade: null, attempt: endedAttempt(task.attempt, Date.now(), state.deadlineInMs) },
     );
   labsStore.setState({ tasks, page: isSingleLab(state.run) ? 'run' : 'results' });
 }
@@ -114,7 +122,7 @@ export function gradeEndedTasks(connect: ConnectEngine): Promise<void> {
       if (task === undefined) return;
       const isSkipped = task.attempt.actions.length === 0 && tasks.length > 1;
       const results = isSkipped ? [] : await finalResults(connect, task, null);
-      storeGrade(task, gradeOf(task.lab, results, task.attempt.hints), true);
+      storeGrade(task, gradeOf(task.lab, results, task.attempt.hints));
     }
   });
 }

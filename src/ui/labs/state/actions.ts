@@ -9,9 +9,10 @@ import type { Session } from '../../session/session.ts';
 import { placeOfLabs, searchOfLab, searchOfPage } from './labs-place.ts';
 import { isSingleLab, type LabMode, type LabRun, randomSeed, runKeyOf } from './run.ts';
 import { ownRun, type RunOwner } from './run-owner.ts';
-import { actionCountOf, isUnfinished, type SavedWork } from './saved-runs.ts';
+import { actionCountOf, isUnfinished, type SavedRun, type SavedWork } from './saved-runs.ts';
 import {
   currentTask,
+  endedAttempt,
   isRunFinished,
   type LabsError,
   type LabsState,
@@ -101,15 +102,22 @@ function freshTask(lab: Lab, { id, seed, source }: LabRef): LabTask {
   return { lab, attempt, branches: undefined, live: [], passingSinceUs: {}, grade: null };
 }
 
-function runState(run: LabRun, labs: readonly Lab[], saved: SavedWork | undefined): Partial<LabsState> {
+function runState(
+  run: LabRun,
+  labs: readonly Lab[],
+  saved: (SavedWork & Partial<SavedRun>) | undefined,
+): Partial<LabsState> {
+  const { current = 0, deadlineInMs = null, savedAtInMs = Date.now() } = saved ?? {};
   const tasks = labs.map((lab, i) => {
     const [task, kept] = [freshTask(lab, run.labs[i] ?? lab), saved?.tasks[i]];
     if (kept === undefined) return task;
-    const attempt = { ...task.attempt, revision: 1, ...kept.attempt };
+    const stored = { ...task.attempt, revision: 1, ...kept.attempt };
+    // Before 2.0.0, no time was recorded. The task had ended by the last save.
+    const attempt = stored.isSubmitted ? endedAttempt(stored, savedAtInMs, deadlineInMs) : stored;
     return { ...task, ...kept, lab: labAtRevision(lab, attempt), attempt };
   });
   const page = isRunFinished({ tasks }) && !isSingleLab(run) ? 'results' : 'run';
-  return { page, run, tasks, current: saved?.current ?? 0, deadlineInMs: saved?.deadlineInMs ?? null };
+  return { page, run, tasks, current, deadlineInMs };
 }
 
 export interface StartOptions {

@@ -123,6 +123,17 @@ describe('what release 43624241 left in localStorage', () => {
     expect(await openEverything()).toEqual(EXPECTED);
   });
 
+  test('counts as finished at its last save, however often it is opened', async () => {
+    Object.assign(localStorage, RELEASED);
+    const tab = await loadedTab();
+    const { run = EXAM, savedAtInMs } = (await tab.labs.savedRuns()).find((one) => one.run.handIn) ?? {};
+    for (const _ of [1, 2]) {
+      await tab.start(run);
+      await pass(5_000);
+      expect(tab.state().tasks).toMatchObject([{ attempt: { finishedInMs: savedAtInMs } }]);
+    }
+  });
+
   test('does not replace newer work when a tab of that release writes it again', async () => {
     Object.assign(localStorage, RELEASED);
     const tab = await loadedTab();

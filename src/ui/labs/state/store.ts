@@ -101,6 +101,13 @@ export const hidesChecks = (state: LabsState): boolean =>
 export const isRunFinished = ({ tasks }: Pick<LabsState, 'tasks'>): boolean =>
   tasks.every(({ attempt }) => attempt.isSubmitted);
 
+/** A page that was closed or asleep notices the deadline only later. */
+export const endedAttempt = (attempt: Attempt, atInMs: number, deadlineInMs: number | null): Attempt => ({
+  ...attempt,
+  isSubmitted: true,
+  finishedInMs: attempt.finishedInMs ?? Math.min(atInMs, deadlineInMs ?? Infinity),
+});
+
 /** Finds the task by its lab, so that a late result cannot reach the task of another run. */
 export function updateTask(lab: Lab, change: (task: LabTask) => Partial<LabTask>): void {
   labsStore.setState(({ tasks }) => ({
