@@ -1,4 +1,4 @@
-/** The `#run=` links of commit f1f124c66, and a document in which its `figure` command wrote the figures. */
+/** The `#run=` links of commit f1f124c66, and documents in which a release's `figure` command wrote the figures. */
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -29,8 +29,10 @@ const withoutWording = (markdown: string): string =>
 
 const filesIn = (folder: string) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).toSorted();
 
-test('a document’s marked blocks still run, and replace the figures that the release wrote', async () => {
-  const released = releasedPath('f1f124c66', 'figures');
+const COMMITS = ['f1f124c66', '4c68ec8f2'] as const;
+
+test.each(COMMITS)('the marked blocks of %s still run, and replace its figures', async (commit) => {
+  const released = releasedPath(commit, 'figures');
   const folder = mkdtempSync(join(tmpdir(), 'released-figures-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   cpSync(released, folder, { recursive: true });

@@ -1,10 +1,12 @@
-/** Labs, assignments, hand-ins, saved runs and progress of commits 43624241, 02c540e0, b75ab29a and f1f124c66. */
+/** Labs, assignments, hand-ins, saved runs and progress of commits 43624241, 02c540e0, b75ab29a, f1f124c66 and 4c68ec8f2. */
+import { readFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { placeOfAddress } from '../../../src/app/places/address.ts';
 import type { Attempt, Grade } from '../../../src/labs/attempt.ts';
 import { RELEASE } from '../../../src/protocol/release.ts';
 import { readLabFile } from '../../../src/ui/labs/assignments/load-assignment.ts';
 import { inputsInFile, inputsInText } from '../../../src/ui/labs/assignments/read-inputs.ts';
+import { decodeRunFile } from '../../../src/ui/labs/assignments/run-file.ts';
 import { Gradebook } from '../../../src/ui/labs/grading/gradebook.ts';
 import { resultTables } from '../../../src/ui/labs/grading/results.ts';
 import { readLabProgressFile } from '../../../src/ui/labs/progress/progress-file.ts';
@@ -13,7 +15,7 @@ import { isPlaceReady, type PlaceOf } from '../../../src/ui/session/place.ts';
 import { Session } from '../../../src/ui/session/session.ts';
 import { realEngine } from '../../../src/ui/session/testing/real-engine.ts';
 import { memoryJournal } from '../../../src/ui/storage/journal.ts';
-import { fillDatabase, releasedData, type StorageItems, stubBrowser } from './released-data.ts';
+import { fillDatabase, releasedData, releasedPath, type StorageItems, stubBrowser } from './released-data.ts';
 
 interface Forms {
   readonly file: string;
@@ -50,6 +52,9 @@ const MOCK_EXAM = releasedData('b75ab29a', 'labs') as typeof REVISION_2;
 /** Its assignment has two practice labs, one of them solved with a hint. A third lab is unfinished. */
 const PRACTICE = releasedData('f1f124c66', 'labs') as typeof REVISION_2 & Pick<typeof OLD, 'progressFile'>;
 
+/** Its assignment has `own-image.lab`. The student opened a folder, and built and loaded its image. */
+const OWN_IMAGE = releasedData('4c68ec8f2', 'labs') as typeof PRACTICE & { readonly runFile: string };
+
 const OLD_PROGRESS: unknown = JSON.parse(OLD.localStorage['kube-orrery.lab-progress'] ?? '');
 const OLD_RUNS = Object.entries(OLD.localStorage)
   .filter(([key]) => key.startsWith('kube-orrery.lab-run.'))
@@ -65,6 +70,21 @@ test('a lab file opens with its texts and checks', async () => {
     checks: [{ isGuard: true }, { isGuard: true }, { isGuard: false }, { isGuard: false }],
   });
   expect(source.files['lab.yaml']).toContain('服务无法访问，请排查。');
+});
+
+test('a file from Make a lab is the lab of its assignment', async () => {
+  const text = readFileSync(releasedPath('4c68ec8f2', 'own-image.lab'), 'utf8');
+  const { card, source } = await readLabFile(new File([text], 'own-image.lab'));
+  expect(card).toMatchObject({ title: { en: 'Own image' }, checks: { length: 3 } });
+  expect(decodeRunFile(OWN_IMAGE.runFile).run.labs).toMatchObject([{ source: { files: source.files } }]);
+});
+
+test('a lab-run file has the actions of the hand-in', async () => {
+  const [input] = await inputsIn(OWN_IMAGE.assignments[0]?.handIn.file ?? '');
+  const handedIn = input?.kind === 'hand-in' ? input.handIn.attempts[0]?.actions : [];
+  const { actions = [] } = decodeRunFile(OWN_IMAGE.runFile).tasks[0]?.attempt ?? {};
+  expect(actions).toEqual(handedIn);
+  expect(actions[0]?.action).toMatchObject({ files: { 'site/notes.md': 'No command reads this file.\n' } });
 });
 
 test('an assignment keeps its terms', async () => {
@@ -86,6 +106,7 @@ describe.each([
   ...REVISION_2.assignments,
   ...MOCK_EXAM.assignments,
   ...PRACTICE.assignments,
+  ...OWN_IMAGE.assignments,
 ])('the work of $handIn.student', (assignment) => {
   const { handIn } = assignment;
 
@@ -116,7 +137,8 @@ describe.each([
 
 test('a progress file is read in full', () => {
   expect(readLabProgressFile(OLD.progressFile)).toEqual(OLD_PROGRESS);
-  expect(readLabProgressFile(PRACTICE.progressFile)).toEqual(PRACTICE.records['lab-progress']?.value);
+  for (const { progressFile, records } of [PRACTICE, OWN_IMAGE])
+    expect(readLabProgressFile(progressFile)).toEqual(records['lab-progress']?.value);
 });
 
 /** Loads Labs mode as a new page does. Its stores read storage only once. */
@@ -165,6 +187,7 @@ describe.each([
   ['02c540e0', REVISION_2],
   ['b75ab29a', MOCK_EXAM],
   ['f1f124c66', PRACTICE],
+  ['4c68ec8f2', OWN_IMAGE],
 ])('in a browser with the records of %s', (_commit, { records }) => {
   const runs = Object.entries(records).flatMap(([key, { value }]) =>
     key.startsWith('lab-run.') ? [value as OldRun] : [],

@@ -9,7 +9,7 @@ import { emptyLocalStorage } from '../../../src/ui/storage/testing/local-storage
 
 export type StorageItems = Readonly<Record<string, string>>;
 
-export type Release = '43624241' | '02c540e0' | 'b75ab29a' | 'f1f124c66';
+export type Release = '43624241' | '02c540e0' | 'b75ab29a' | 'f1f124c66' | '4c68ec8f2';
 
 export const releasedPath = (commit: Release, name: string): string =>
   join(import.meta.dirname, `../../../src/host/testing/sessions/release-${commit}`, name);
