@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { LIMITS } from '../../../base/limits.ts';
 import type { HandIn } from '../../../labs/hand-in.ts';
+import { RELEASE } from '../../../protocol/release.ts';
 import type { Update } from '../../../protocol/update.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import type { DisposableEngine } from '../../session/engine-port.ts';
@@ -67,7 +68,7 @@ async function graded(inputs: readonly Input[], seconds = 30): Promise<Gradebook
   return book;
 }
 
-const tablesOf = (book: Gradebook) => resultTables(book.store.getState(), '1.0.0');
+const tablesOf = (book: Gradebook) => resultTables(book.store.getState(), RELEASE);
 const tableOf = (book: Gradebook) => tablesOf(book)[0] as ResultTable;
 const totalsOf = (book: Gradebook) => tableOf(book).rows.map(({ total }) => total);
 const flagsOf = (book: Gradebook) =>

@@ -5,6 +5,7 @@ import { splitLabFile } from '../../../../labs/format/lab-file.ts';
 import { LAB_REVISION } from '../../../../labs/format/lab.ts';
 import type { HandIn } from '../../../../labs/hand-in.ts';
 import type { Action, JournalEntry } from '../../../../protocol/action.ts';
+import { RELEASE } from '../../../../protocol/release.ts';
 
 /** The code has so many values that no two test names share a variant. */
 export const OWN_LAB = `world: standard
@@ -59,7 +60,7 @@ export function handInOf(
     isSubmitted: true,
     revision: LAB_REVISION,
   }));
-  return { release: '1.0.0', student, madeInMs: Date.UTC(2026, 8, 29), assignment, attempts };
+  return { release: RELEASE, student, madeInMs: Date.UTC(2026, 8, 29), assignment, attempts };
 }
 
 const PIECES = [
