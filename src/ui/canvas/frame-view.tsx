@@ -125,7 +125,7 @@ function SlabView({ paint, rect }: { readonly paint: Surface; readonly rect: Rec
       />
       <path
         d={`M${x + width} ${y}l${depth} ${-rise}v${height}l${-depth} ${rise}z`}
-        fill={isSolid ? mix(fill, 'black', 0.25) : fill}
+        fill={isSolid ? mix(fill, '#000000', 0.25) : fill}
       />
       <rect {...rect} />
       {hatch !== undefined && <path d={hatchPath(rect)} stroke={hatch} strokeWidth={3} />}

@@ -35,7 +35,7 @@ function drawMiniature(board: Board, map: Frame, home: Rect): void {
       scaled(area),
     );
   }
-  const mark = surface(`color-mix(in srgb, ${API_COLOUR} 30%, transparent)`, {
+  const mark = surface(mix('transparent', API_COLOUR, 0.3), {
     radius: 3,
     stroke: API_COLOUR,
     strokeWidth: 2.5,
