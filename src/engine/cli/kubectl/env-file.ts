@@ -1,4 +1,5 @@
 /** Files of `KEY=VALUE` lines. Models kubectl pkg/cmd/util/env_file.go, and kustomize api/kv, which reads them alike. */
+import { rawBytes } from '../../../base/encoding/decode-text.ts';
 import { ownValue } from '../../../base/lookup.ts';
 
 const ENV_NAME = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/;
@@ -18,14 +19,23 @@ export function envNameError(name: string): string | undefined {
     : `${JSON.stringify(name)} is not a valid key name: ${errors.join(';')}`;
 }
 
-/** Its pairs in order. A name without `=` takes its value from `variables`, the shell's own. */
+/** The error for a line that is not UTF-8. `bytes` is the line as Go prints a slice. */
+type InvalidLineError = (line: { number: number; text: string; bytes: string }) => string;
+
+/**
+ * Its pairs in order. A name without `=` takes its value from `variables`, the shell's own. Without `errorOf`, a
+ * line may have any bytes.
+ */
 export function readEnvFile(
   text: string,
   variables: Readonly<Record<string, string>>,
+  errorOf: InvalidLineError | undefined,
 ): readonly (readonly [string, string])[] | string {
   const out: (readonly [string, string])[] = [];
-  for (const raw of text.split('\n')) {
-    const line = raw.trimStart().replace(/\r$/, '');
+  for (const [i, raw] of text.split(/\r?\n|\r$/).entries()) {
+    if (errorOf && /[\udc80-\udcff]/u.test(raw))
+      return errorOf({ number: i + 1, text: raw, bytes: `[${rawBytes(raw).join(' ')}]` });
+    const line = raw.trimStart();
     if (line === '' || line.startsWith('#')) continue;
     const equals = line.indexOf('=');
     const name = equals < 0 ? line : line.slice(0, equals);

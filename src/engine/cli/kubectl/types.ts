@@ -433,6 +433,8 @@ export interface Shell {
   readonly isBeforeLocalClusters?: true;
   /** It replays a release whose kustomize accepted a number as `newTag`. */
   readonly allowsNumericTags?: true;
+  /** It replays a release that accepted an env file in any encoding. */
+  readonly allowsInvalidUtf8?: true;
   /** The API server's warnings that earlier commands of the line have shown. */
   readonly shownWarnings?: readonly string[];
   /** Set only for `orrery notices`. */

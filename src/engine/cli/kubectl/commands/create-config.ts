@@ -58,7 +58,13 @@ function fromEnvFiles(paths: readonly string[], shell: Shell): Pairs | string {
   for (const path of paths) {
     const text = readLocalFile(shell, path);
     if (text === undefined) return missingFile(path, `error reading ${path}: ${NO_FILE}`);
-    const pairs = readEnvFile(text, shell.environment.variables);
+    const pairs = readEnvFile(
+      text,
+      shell.environment.variables,
+      shell.allowsInvalidUtf8
+        ? undefined
+        : ({ number, bytes }) => `env file ${path} contains invalid utf8 bytes at line ${number}: ${bytes}`,
+    );
     if (typeof pairs === 'string') return pairs;
     out.push(...pairs);
   }

@@ -203,7 +203,7 @@ function buildFromDisk(folder: string, shell: Shell): ReturnType<typeof buildKus
   const paths = listLocalFiles(shell, '/', true) ?? [];
   const files = Object.fromEntries(paths.map((path) => [path, readLocalFile(shell, path) ?? '']));
   const root = absolute(folder, shell.cwd);
-  const result = buildKustomization(files, root, shell.allowsNumericTags);
+  const result = buildKustomization(files, root, shell);
   // The builder names paths without their leading slash.
   return 'error' in result
     ? { error: result.error.replaceAll(`'${root.slice(1)}`, `'${root}`).replace('lstat ', 'lstat /') }
@@ -223,7 +223,7 @@ export function kustomizationOf(folder: string, shell: Shell): ReturnType<typeof
   const isSupplied = Object.keys(files).some((name) => /kustomization(?:\.ya?ml)?$/i.test(name));
   const result =
     known.get(folder) ??
-    (isSupplied ? buildKustomization(files, folder, shell.allowsNumericTags) : buildFromDisk(folder, shell));
+    (isSupplied ? buildKustomization(files, folder, shell) : buildFromDisk(folder, shell));
   known.set(folder, result);
   if (
     'error' in result &&

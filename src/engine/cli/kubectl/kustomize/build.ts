@@ -108,15 +108,21 @@ function refuseNumericTags(images: unknown): void {
     );
 }
 
+/** What an earlier release accepted. */
+interface Leniency {
+  readonly allowsNumericTags?: true;
+  readonly allowsInvalidUtf8?: true;
+}
+
 class Build {
   readonly warnings = new Set<string>();
   /** Folders that are being built, outermost first. */
   private readonly open: string[] = [];
   private readonly files: ReadonlyMap<string, string>;
-  private readonly allowsNumericTags: boolean;
+  private readonly leniency: Leniency;
 
-  constructor(files: Readonly<Record<string, string>>, allowsNumericTags: boolean) {
-    this.allowsNumericTags = allowsNumericTags;
+  constructor(files: Readonly<Record<string, string>>, leniency: Leniency) {
+    this.leniency = leniency;
     this.files = new Map(Object.entries(files).map(([path, text]) => [pathFrom('', path), text]));
   }
 
@@ -176,7 +182,7 @@ class Build {
           `# Warning: '${field}' is deprecated. Please use '${instead}' instead. Run 'kustomize edit fix' to update your Kustomization automatically.`,
         );
     }
-    if (!this.allowsNumericTags) refuseNumericTags(read.value['images']);
+    if (!this.leniency.allowsNumericTags) refuseNumericTags(read.value['images']);
     return read.value as Kustomization;
   }
 
@@ -250,14 +256,15 @@ class Build {
     { configMapGenerator = [], secretGenerator = [], generatorOptions = {} }: Kustomization,
   ): readonly Resource[] {
     const read = (path: string) => this.fileIn(folder, path);
+    const { allowsInvalidUtf8 = false } = this.leniency;
     const news = [
       ...configMapGenerator.map((args) => ({
         args,
-        made: generateResource('ConfigMap', args, generatorOptions, read),
+        made: generateResource('ConfigMap', args, generatorOptions, read, allowsInvalidUtf8),
       })),
       ...secretGenerator.map((args) => ({
         args,
-        made: generateResource('Secret', args, generatorOptions, read),
+        made: generateResource('Secret', args, generatorOptions, read, allowsInvalidUtf8),
       })),
     ];
     return news.reduce((all, { args, made }) => absorbed(all, made, args.behavior), resources);
@@ -316,9 +323,9 @@ function absorbed(all: readonly Resource[], made: Resource, behavior = 'create')
 export function buildKustomization(
   files: Readonly<Record<string, string>>,
   folder: string,
-  allowsNumericTags = false,
+  leniency: Leniency = {},
 ): Built | { readonly error: string } {
-  const build = new Build(files, allowsNumericTags);
+  const build = new Build(files, leniency);
   try {
     return { objects: build.run(pathFrom('', folder)), warnings: [...build.warnings] };
   } catch (error) {

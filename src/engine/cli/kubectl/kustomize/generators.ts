@@ -44,16 +44,30 @@ function filePair(source: string, read: ReadFile): readonly [string, string] {
   return [equals < 0 ? path.slice(path.lastIndexOf('/') + 1) : source.slice(0, equals), read(path)];
 }
 
-function envPairs(text: string): readonly (readonly [string, string])[] {
-  const pairs = readEnvFile(text, {});
-  if (typeof pairs === 'string') throw new KustomizeError(`env values: ${pairs}`);
-  return pairs;
+function envPairs(
+  paths: readonly string[],
+  read: ReadFile,
+  allowsInvalidUtf8: boolean,
+): readonly (readonly [string, string])[] {
+  return paths.flatMap((path) => {
+    const pairs = readEnvFile(
+      read(path),
+      {},
+      allowsInvalidUtf8 ? undefined : ({ text, bytes }) => `line ${bytes} has invalid utf8 bytes : ${text}`,
+    );
+    if (typeof pairs !== 'string') return pairs;
+    throw new KustomizeError(`loading KV pairs: env source files: [${paths.join(' ')}]: ${pairs}`);
+  });
 }
 
-function dataOf(args: GeneratorArgs, read: ReadFile): Readonly<Record<string, string>> {
+function dataOf(
+  args: GeneratorArgs,
+  read: ReadFile,
+  allowsInvalidUtf8: boolean,
+): Readonly<Record<string, string>> {
   const envs = [...(args.envs ?? []), ...(args.env === undefined ? [] : [args.env])];
   const pairs = [
-    ...envs.flatMap((path) => envPairs(read(path))),
+    ...envPairs(envs, read, allowsInvalidUtf8),
     ...(args.files ?? []).map((source) => filePair(source, read)),
     ...(args.literals ?? []).map(literalPair),
   ];
@@ -74,12 +88,13 @@ export function generateResource(
   args: GeneratorArgs,
   common: GeneratorOptions,
   read: ReadFile,
+  allowsInvalidUtf8: boolean,
 ): Resource {
   const { name, namespace, type = 'Opaque', options = {} } = args;
   if (!name) throw new KustomizeError(`generator for a ${kind} has no name`);
   const labels = { ...common.labels, ...options.labels };
   const annotations = { ...common.annotations, ...options.annotations };
-  const plain = dataOf(args, read);
+  const plain = dataOf(args, read, allowsInvalidUtf8);
   const data =
     kind === 'Secret'
       ? Object.fromEntries(Object.entries(plain).map(([key, value]) => [key, encodeBase64(value)]))

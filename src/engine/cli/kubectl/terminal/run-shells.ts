@@ -40,6 +40,7 @@ type Invocation = Pick<ExternalCall, 'argv' | 'stdin' | 'env' | 'cwd' | 'inputFi
 const earlierBehaviourOf = ({ context }: Draft): Partial<Shell> => ({
   ...(context.isRunBefore(LOCAL_CLUSTERS_RELEASE) && { isBeforeLocalClusters: true }),
   ...(context.isRunBefore('0.5.0') && { allowsNumericTags: true }),
+  ...(context.isRunBefore('2.0.0') && { allowsInvalidUtf8: true }),
 });
 
 export function invocationOf(draft: Draft, id: string, machine: string, call: Invocation): Shell {
