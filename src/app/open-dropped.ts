@@ -33,25 +33,35 @@ function isPageFile(name: string, text: string): boolean {
 const isAssignmentOrHandIn = (text: string): boolean =>
   /"kubeOrrery(?:Assignment|HandIn)"/.test(isJson(text) ? text : text.slice(0, 400));
 
+/** Returns false if the items are not among the files that the page writes. */
+export async function openIfPageFile(
+  session: Session,
+  items: readonly (File | FileSystemEntry)[],
+  first: File | undefined,
+): Promise<boolean> {
+  const text = await skim(first);
+  if (isGrading(session) || isAssignmentOrHandIn(text)) {
+    const { openClassFiles } = await import('../ui/labs/assignments/open-inputs.ts');
+    await openClassFiles(session, items);
+    return true;
+  }
+  const isOneFile = items.length === 1 && !items.some((item) => 'isDirectory' in item && item.isDirectory);
+  const isLabRun = text.includes('"kubeOrreryLabRun":');
+  if (first === undefined || !isOneFile || !(isLabRun || isPageFile(first.name, text))) return false;
+  const open =
+    isLabRun || /\.lab\b/.test(first.name)
+      ? (await import('../ui/labs/player/open-lab-file.ts')).openLabFile
+      : (await import('./share/open-file.ts')).openFile;
+  await open(session, first);
+  return true;
+}
+
 export async function openDropped(
   session: Session,
   items: readonly (File | FileSystemEntry)[],
   first: File | undefined,
 ): Promise<void> {
   if (isSnapshotOpen() && isPlaceReady(session.state)) return openSnapshotFrom(items);
-  const text = await skim(first);
-  if (isGrading(session) || isAssignmentOrHandIn(text)) {
-    const { openClassFiles } = await import('../ui/labs/assignments/open-inputs.ts');
-    return openClassFiles(session, items);
-  }
-  const isOneFile = items.length === 1 && !items.some((item) => 'isDirectory' in item && item.isDirectory);
-  const isLabRun = text.includes('"kubeOrreryLabRun":');
-  if (first === undefined || !isOneFile || !(isLabRun || isPageFile(first.name, text)))
-    return uploadFiles(bridgeTarget.getState().session ?? session, items);
-  if (isLabRun || /\.lab\b/.test(first.name)) {
-    const { openLabFile } = await import('../ui/labs/player/open-lab-file.ts');
-    return openLabFile(session, first);
-  }
-  const { openFile } = await import('./share/open-file.ts');
-  return openFile(session, first);
+  if (!(await openIfPageFile(session, items, first)))
+    await uploadFiles(bridgeTarget.getState().session ?? session, items);
 }

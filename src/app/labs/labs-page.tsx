@@ -1,7 +1,7 @@
 /** The places of Labs. The page's own session waits meanwhile. */
 import { LabsMode } from '../../ui/labs/player/labs-mode.tsx';
 import { followLabs, prepareLabs } from '../../ui/labs/player/labs-url.ts';
-import { useSessionState } from '../../ui/session/hooks.ts';
+import { useSession, useSessionState } from '../../ui/session/hooks.ts';
 import type { PlaceOf } from '../../ui/session/place.ts';
 import type { PlaceDefinition } from '../../ui/session/places/navigator.ts';
 import type { Session } from '../../ui/session/session.ts';
@@ -14,11 +14,14 @@ import { Workspace } from './workspace.tsx';
 export { whenLabSettles } from '../../ui/labs/player/when-lab-settles.ts';
 
 function LabsPage() {
+  const session = useSession();
+  const openIfPageFile = async (file: File) =>
+    (await import('../open-dropped.ts')).openIfPageFile(session, [file], file);
   // In a lab, the workspace listens with the lab's session.
   useShortcuts(useSessionState(({ place }) => place.kind === 'labs'));
   return (
     <div className={css.page}>
-      <LabsMode connect={connectEngine} workspace={<Workspace />} />
+      <LabsMode connect={connectEngine} workspace={<Workspace />} openIfPageFile={openIfPageFile} />
       <Sheets />
     </div>
   );

@@ -60,22 +60,22 @@ function useSelection(progress: LabProgress) {
 }
 
 interface Props {
-  /** Gets the text of a chosen file first, and returns whether it was a run in progress. */
-  readonly openIfRun: (text: string) => boolean;
+  /** Opens a chosen file as if it were dropped, or returns false. */
+  readonly openIfPageFile: (file: File) => Promise<boolean>;
 }
 
 /** Waits for storage, because the saved work decides what is selected and offered. */
-export function LabIndex({ openIfRun }: Props) {
+export function LabIndex({ openIfPageFile }: Props) {
   const runs = useSavedRuns();
   const isLoaded = labProgress.useIsLoaded();
-  return runs !== undefined && isLoaded ? <LoadedIndex openIfRun={openIfRun} runs={runs} /> : null;
+  return runs !== undefined && isLoaded ? <LoadedIndex openIfPageFile={openIfPageFile} runs={runs} /> : null;
 }
 
 /** Outlives the list, so that a student who returns from a lab finds the same selection. */
 const filterStore = createStore<LabFilter>(() => NO_FILTER);
 const setFilter = (filter: LabFilter): void => filterStore.setState(filter);
 
-function LoadedIndex({ runs, openIfRun }: Props & { readonly runs: readonly SavedRun[] }) {
+function LoadedIndex({ runs, openIfPageFile }: Props & { readonly runs: readonly SavedRun[] }) {
   const t = useText();
   const progress = labProgress.use();
   const isNarrow = useIsNarrow();
@@ -115,7 +115,7 @@ function LoadedIndex({ runs, openIfRun }: Props & { readonly runs: readonly Save
           <Coverage {...choice} exam={exam} />
         )}
         {isNarrow && <ForTeachers />}
-        <SavedLabProgress openIfRun={openIfRun} progress={progress} />
+        <SavedLabProgress openIfPageFile={openIfPageFile} progress={progress} />
       </div>
       {!isNarrow && (
         <div className={css.side}>
@@ -224,11 +224,10 @@ function ForTeachers() {
   );
 }
 
-function SavedLabProgress({ progress, openIfRun }: Props & { readonly progress: LabProgress }) {
+function SavedLabProgress({ progress, openIfPageFile }: Props & { readonly progress: LabProgress }) {
   const t = useText();
   const isUnsaved = useStorageFailure([PROGRESS_KEY]) !== undefined;
   const importText = (text: string) => {
-    if (openIfRun(text)) return null;
     const imported = readLabProgressFile(text);
     addLabProgress(imported);
     return { code: 'labs.imported', params: { n: Object.keys(imported.labs).length } };
@@ -242,6 +241,7 @@ function SavedLabProgress({ progress, openIfRun }: Props & { readonly progress: 
       isUnsaved={isUnsaved}
       fileName={LAB_PROGRESS_FILE_NAME}
       serialize={serializeLabProgress}
+      openIfPageFile={openIfPageFile}
       onImport={importText}
       onClear={clearLabProgress}
       onRestore={addLabProgress}

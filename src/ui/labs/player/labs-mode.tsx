@@ -2,12 +2,10 @@
 import { type ReactNode, useEffect } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { CommandMarks } from '../../panels/terminal/command-marks.ts';
-import { SessionProvider, useSession, useSessionState } from '../../session/hooks.ts';
+import { SessionProvider, useSessionState } from '../../session/hooks.ts';
 import { isPlaceReady } from '../../session/place.ts';
 import { PlaceCover } from '../../widgets/place-cover.tsx';
 import { AssignmentsPage } from '../assignments/assignments-page.tsx';
-import { openRunFile } from '../assignments/open-run-file.ts';
-import { isRunFile } from '../assignments/run-file.ts';
 import { GradingPage } from '../grading/grading-page.tsx';
 import { LabIndex } from '../index/lab-index.tsx';
 import { labProgress } from '../progress/store.ts';
@@ -35,9 +33,10 @@ interface LabsModeProps {
   readonly connect: ConnectEngine;
   /** The terminal and the map. It is rendered with the lab's session. */
   readonly workspace: ReactNode;
+  readonly openIfPageFile: (file: File) => Promise<boolean>;
 }
 
-export function LabsMode({ connect, workspace }: LabsModeProps) {
+export function LabsMode({ connect, ...page }: LabsModeProps) {
   useEffect(() => {
     window.__orreryLabs = labsStore;
     // Now, so that a grade can be written at once.
@@ -49,20 +48,14 @@ export function LabsMode({ connect, workspace }: LabsModeProps) {
         <LabsTopBar />
         <RunStorage />
       </div>
-      <CurrentPage workspace={workspace} />
+      <CurrentPage {...page} />
       <ErrorDialog />
     </ConnectEngineContext>
   );
 }
 
-function CurrentPage({ workspace }: Pick<LabsModeProps, 'workspace'>) {
+function CurrentPage({ workspace, openIfPageFile }: Omit<LabsModeProps, 'connect'>) {
   useRun();
-  const session = useSession();
-  const openIfRun = (text: string) => {
-    const isRun = isRunFile(text);
-    if (isRun) void openRunFile(session, text);
-    return isRun;
-  };
   const page = useLabs((state) => state.page);
   if (!useSessionState(isPlaceReady)) return <PlaceCover />;
   if (page === 'run') return <Player workspace={workspace} />;
@@ -70,7 +63,7 @@ function CurrentPage({ workspace }: Pick<LabsModeProps, 'workspace'>) {
     <main id="map" className={css.overview} tabIndex={-1}>
       {(page === 'open-elsewhere' || page === 'taken-over') && <OtherTab page={page} />}
       {page === 'results' && <Results />}
-      {page === 'index' && <LabIndex openIfRun={openIfRun} />}
+      {page === 'index' && <LabIndex openIfPageFile={openIfPageFile} />}
       {page === 'assignments' && <AssignmentsPage />}
       {page === 'grading' && <GradingPage />}
     </main>

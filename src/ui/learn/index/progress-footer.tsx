@@ -21,8 +21,10 @@ interface Props<Progress> {
   readonly isUnsaved: boolean;
   readonly fileName: string;
   readonly serialize: (progress: Progress) => string;
-  /** Merges a file into the progress and returns any confirmation, or throws a `ProgressFileError`. */
-  readonly onImport: (text: string) => TranslatableText | null;
+  /** Gets a chosen file first, and returns whether it has opened it. */
+  readonly openIfPageFile?: (file: File) => Promise<boolean>;
+  /** Merges a file into the progress and returns a confirmation, or throws a `ProgressFileError`. */
+  readonly onImport: (text: string) => TranslatableText;
   readonly onClear: () => void;
   readonly onRestore: (cleared: Progress) => void;
 }
@@ -37,6 +39,7 @@ export function ProgressFooter<Progress>(props: Props<Progress>) {
   const status = message === null ? summary : t.say(message);
   const separator = message === null ? ' · ' : ' ';
   const importFile = async (file: File) => {
+    if (await props.openIfPageFile?.(file)) return;
     setCleared(null);
     try {
       setMessage(onImport(await readTextUpTo(file, PROGRESS_FILE_BYTES_MAX + 1)));
@@ -71,7 +74,7 @@ export function ProgressFooter<Progress>(props: Props<Progress>) {
       </Button>
       <FileButton
         label={t('index.open')}
-        accept={`.json,${JSON_TYPE}`}
+        accept={props.openIfPageFile ? '' : `.json,${JSON_TYPE}`}
         onFile={(file) => void importFile(file)}
       />
       <Button look="quiet" icon={Trash2} disabled={isEmpty} onClick={clear}>
