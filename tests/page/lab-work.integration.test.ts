@@ -2,6 +2,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { splitLabFile } from '../../src/labs/format/lab-file.ts';
 import type { LabRun } from '../../src/ui/labs/state/run.ts';
+import { Gate } from './driver/gate.ts';
 import { TestBrowser } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { editorText } from './support/editor.ts';
@@ -131,6 +132,70 @@ test('a discarded tab keeps queued and half-typed commands, and runs them only o
   await waitForLab(page);
   await typeLine(page, 'echo last');
   await page.eventually(() => commandsOf(page)?.slice(3)).toEqual(['echo last']);
+});
+
+/** Reloads on a busy machine, which reads the drafts long after the cluster is up. */
+async function reloadSlowly(page: TestPage, meanwhile?: () => Promise<void>): Promise<void> {
+  const { prototype } = page.window['IDBObjectStore'] as typeof IDBObjectStore;
+  const { getAll } = prototype;
+  const late = new Gate();
+  late.hold();
+  const spy = vi.spyOn(prototype, 'getAll').mockImplementation(function read(this: IDBObjectStore, range) {
+    const request = getAll.call(this, range);
+    if (!String((range as IDBKeyRange | undefined)?.lower).startsWith('draft.')) return request;
+    return new Promise((resolve) => late.pass(() => resolve(request.result))) as never;
+  });
+  onTestFinished(() => spy.mockRestore());
+  await page.reload();
+  await waitForLab(page);
+  await page.wait(4_000);
+  await meanwhile?.();
+  late.release();
+  await page.wait(100);
+}
+
+test('a slow reload brings back queued commands', async () => {
+  const page = await openRun(new TestBrowser(), EXAM);
+  for (const line of ['sleep 600', 'echo queued']) await typeLine(page, line);
+  await reloadSlowly(page);
+  await expect(terminalOf(page)).toContainText('echo queued');
+  expect(commandsOf(page)).toEqual(['sleep 600']);
+});
+
+test('queued commands that return while the student types are under Up', async () => {
+  const page = await openRun(new TestBrowser(), EXAM);
+  for (const line of ['sleep 600', 'echo queued']) await typeLine(page, line);
+  await reloadSlowly(page, async () => {
+    await page.locator('.xterm-helper-textarea').focus();
+    await page.keyboard.type('echo new');
+  });
+  await expect(terminalOf(page)).toContainText('echo new');
+  await expect(terminalOf(page)).not.toContainText('echo queued');
+  await page.keyboard.press('ArrowUp');
+  await expect(terminalOf(page)).toContainText('echo queued');
+});
+
+test('a slow reload brings back the text in vi', async () => {
+  const page = await openRun(new TestBrowser(), EXAM);
+  const text = page.getByRole('textbox', { name: 'Editor: ~/notes' });
+  await typeLine(page, 'vi notes');
+  await expect(text).toBeFocused();
+  await page.keyboard.type('imine');
+  await reloadSlowly(page, () => expect(text).toBeVisible());
+  await page.eventually(() => editorText(text)).toBe('mine');
+});
+
+test('a reload brings back a command that waited for the cluster to load', async () => {
+  const page = await openRun(new TestBrowser(), EXAM);
+  page.profile.engineGate.hold();
+  await page.reload();
+  await typeLine(page, 'echo early');
+  await page.close();
+  page.profile.engineGate.release();
+  await page.reload();
+  await waitForLab(page);
+  await expect(terminalOf(page)).toContainText('echo early');
+  expect(commandsOf(page)).toEqual([]);
 });
 
 test('queued commands are still there after a visit to the Playground', async () => {

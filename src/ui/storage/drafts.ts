@@ -22,7 +22,7 @@ interface Slot {
 /** sessionStorage: where earlier releases kept a file's draft, and the record that this tab used last. */
 const LEGACY_DRAFT = 'kube-orrery.draft ';
 const LAST_SLOT = 'kube-orrery.draft-slot ';
-/** If storage stalls, an editor opens without its draft. That stays stored, and is offered next time. */
+/** If storage or the page is slower than this, an editor opens before its draft has arrived. */
 const LOAD_MAX_IN_MS = 3_000;
 
 /** sessionStorage may be blocked or full, and its content may be damaged. */
@@ -46,7 +46,10 @@ const slotOf = (key: string, { value, revision }: StoredRecord): Slot => ({
 export class Drafts {
   /** How the keys of the records begin. */
   readonly prefix: string;
-  /** Resolves when the stored drafts can be read. */
+  /** Resolves when the stored drafts can be read, which is never if storage stalls. */
+  readonly arrived: Promise<void>;
+  hasArrived: boolean;
+  /** Like `arrived`, but it does not wait for long. */
   readonly loaded: Promise<void>;
   isLoaded: boolean;
   readonly #records: RecordStore | null;
@@ -62,8 +65,12 @@ export class Drafts {
   constructor(records: RecordStore | null = null, scope = '', copiedScope?: string) {
     this.#records = records;
     this.prefix = prefixOf(scope);
-    this.isLoaded = records === null;
-    this.loaded = (records === null ? Promise.resolve() : this.#load(records, copiedScope)).then(() => {
+    this.isLoaded = this.hasArrived = records === null;
+    this.arrived = records === null ? Promise.resolve() : this.#load(records, copiedScope);
+    this.loaded = new Promise<void>((resolve) => {
+      const timer = setTimeout(resolve, LOAD_MAX_IN_MS);
+      void this.arrived.then(resolve).finally(() => clearTimeout(timer));
+    }).then(() => {
       this.isLoaded = true;
     });
   }
@@ -128,19 +135,14 @@ export class Drafts {
     return records.readAll(this.prefix);
   }
 
-  #load(records: RecordStore, copiedScope?: string): Promise<void> {
+  async #load(records: RecordStore, copiedScope?: string): Promise<void> {
     records.subscribe((key) => this.#onTakenOver(key));
-    return new Promise((resolve) => {
-      const timer = setTimeout(resolve, LOAD_MAX_IN_MS);
-      void this.#readAll(records, copiedScope).then((found) => {
-        const ownKeys = new Set([...this.#own.values()].map(({ key }) => key));
-        this.#others = [...found]
-          .flatMap(([key, record]) => (ownKeys.has(key) ? [] : [slotOf(key, record)]))
-          .sort((a, b) => (b.draft?.savedAtMs ?? 0) - (a.draft?.savedAtMs ?? 0));
-        clearTimeout(timer);
-        resolve();
-      });
-    });
+    const found = await this.#readAll(records, copiedScope);
+    const ownKeys = new Set([...this.#own.values()].map(({ key }) => key));
+    this.#others = [...found]
+      .flatMap(([key, record]) => (ownKeys.has(key) ? [] : [slotOf(key, record)]))
+      .sort((a, b) => (b.draft?.savedAtMs ?? 0) - (a.draft?.savedAtMs ?? 0));
+    this.hasArrived = true;
   }
 
   #adopt(name: string): void {

@@ -8,33 +8,38 @@ import type { LabTask } from '../state/store.ts';
 /** Queued commands are meant for this attempt's cluster, so they are dropped when the attempt is over. */
 type Stop = (options: { readonly isOver: boolean }) => void;
 
-const textOf = ({ queue, earlierLines, line }: InputState): string =>
-  [...queue, ...earlierLines, line.text].join('\n');
+const typingIn = ({ earlierLines, line }: InputState): string => [...earlierLines, line.text].join('\n');
 
 function keepInput(session: Session, terminal: string, isResumed: boolean): Stop {
   const drafts = draftsOf(session);
   const input = terminalInputOf(session, terminal);
   const name = `input ${terminal}`;
-  const initial = textOf(input.state);
-  const write = (state: InputState) => {
-    const text = textOf(state);
+  const initial = typingIn(input.state);
+  const write = (text: string) => {
     if (text !== (drafts.read(name)?.text ?? ''))
       drafts.write(name, text === '' ? undefined : { base: '', text });
   };
+  const writeAll = () =>
+    write([...input.state.queue, ...input.heldCommands(), typingIn(input.state)].join('\n'));
   let isStopped = false;
-  let unsubscribe: (() => void) | undefined;
-  void drafts.loaded.then(() => {
+  let subscriptions: readonly (() => void)[] | undefined;
+  // On a busy machine, the student may be typing by then.
+  void drafts.arrived.then(() => {
     if (isStopped) return;
     const kept = drafts.read(name)?.text ?? initial;
-    // Like a paste, it runs only on Enter.
-    if (!isResumed && kept !== initial && textOf(input.state) === initial) input.write(kept);
-    unsubscribe = input.store.subscribe(write);
+    if (!isResumed && kept !== initial) {
+      // Like a paste, it runs only on Enter.
+      if (typingIn(input.state) === initial && input.state.heldKeys === null) input.write(kept);
+      else input.remember(kept.trimEnd());
+    }
+    writeAll();
+    subscriptions = [input.store.subscribe(writeAll), session.store.subscribe(writeAll)];
   });
   return ({ isOver }) => {
     isStopped = true;
-    if (unsubscribe === undefined) return;
-    unsubscribe();
-    if (isOver) write({ ...input.state, queue: [] });
+    if (subscriptions === undefined) return;
+    for (const unsubscribe of subscriptions) unsubscribe();
+    if (isOver) write(typingIn(input.state));
   };
 }
 

@@ -139,6 +139,11 @@ export class TerminalInput {
     this.set({ ...NO_INPUT, earlierLines, line: { text, cursor: text.length } });
   }
 
+  /** Puts a command under Up without running it. */
+  remember(command: string): void {
+    this.set({ typed: [...this.state.typed, command].slice(-TYPED_MAX) });
+  }
+
   /** Runs commands as if they were typed: at once, or after a replay and the running command. */
   submit(...commands: readonly string[]): void {
     this.session.placeSignal.addEventListener('abort', this.dropWaiting);
@@ -179,7 +184,7 @@ export class TerminalInput {
   }
 
   /** The commands that wait for the cluster to load. */
-  private heldCommands(): readonly string[] {
+  heldCommands(): readonly string[] {
     return this.session.state.waitingInput.flatMap((input) =>
       input.kind === 'kubectl' && input.session === this.id ? [input.line] : [],
     );
@@ -363,7 +368,7 @@ export class TerminalInput {
     const isEntered = this.entered.has(line);
     const result = isEntered && history && !this.isInContainer() ? expandHistory(line, history) : { line };
     if ('line' in result) return this.run(result.line, isEntered);
-    this.set({ typed: [...this.state.typed, line].slice(-TYPED_MAX) });
+    this.remember(line);
     this.say({ kind: 'said', atUs: this.nowUs(), line, text: sanitizeTerminalText(result.message) });
   }
 
@@ -372,7 +377,7 @@ export class TerminalInput {
     const builtIn = builtInOf(text);
     const { commands } = terminalContextAt(this.session, this.id);
     const line = builtIn ?? (this.isInShell() ? text : normalizeKubectlLine(text, commands));
-    this.set({ typed: [...this.state.typed, line].slice(-TYPED_MAX) });
+    this.remember(line);
     switch (builtIn) {
       case undefined:
         return this.send(line, isEntered);

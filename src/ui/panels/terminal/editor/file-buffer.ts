@@ -23,6 +23,18 @@ const toFile = (text: string): string => (text === '' ? '' : `${text}\n`);
 
 export const isModified = ({ file, text }: BufferState): boolean => text !== toBuffer(file.text);
 
+function withDraft(file: OpenFile, drafts: Drafts): Pick<BufferState, 'text' | 'notice' | 'olderDraft'> {
+  const saved = toBuffer(file.text);
+  const found = drafts.read(draftNameOf(file));
+  const draft = found?.text === saved ? undefined : found;
+  const isCurrent = draft?.base === file.text;
+  return {
+    text: isCurrent ? draft.text : saved,
+    notice: isCurrent ? 'restored' : null,
+    olderDraft: (isCurrent ? undefined : draft?.text) ?? drafts.otherText(draftNameOf(file)) ?? null,
+  };
+}
+
 export class FileBuffer {
   readonly store: StoreApi<BufferState>;
   readonly #drafts: Drafts;
@@ -33,20 +45,15 @@ export class FileBuffer {
   #textSavedOnClose: string | null = null;
 
   constructor(file: OpenFile, drafts: Drafts, send: (request: EditorRequest) => void) {
-    const saved = toBuffer(file.text);
-    const found = drafts.read(draftNameOf(file));
-    const draft = found?.text === saved ? undefined : found;
-    const isCurrent = draft?.base === file.text;
     this.#drafts = drafts;
     this.#send = send;
     this.store = createStore<BufferState>(() => ({
       file,
-      text: isCurrent ? draft.text : saved,
       isSaving: false,
       question: null,
-      notice: isCurrent ? 'restored' : null,
-      olderDraft: (isCurrent ? undefined : draft?.text) ?? drafts.otherText(draftNameOf(file)) ?? null,
+      ...withDraft(file, drafts),
     }));
+    if (!drafts.hasArrived) void drafts.arrived.then(() => this.#takeLateDraft());
   }
 
   get state(): BufferState {
@@ -145,6 +152,11 @@ export class FileBuffer {
   /** The editor has left the page. Its draft stays, unless the text was saved on closing. */
   dispose(): void {
     if (this.#textSavedOnClose === this.state.text) this.#writeDraft(this.state.file, undefined);
+  }
+
+  #takeLateDraft(): void {
+    const { olderDraft, ...restored } = withDraft(this.state.file, this.#drafts);
+    this.store.setState({ olderDraft, ...(!isModified(this.state) && !this.isBusy && restored) });
   }
 
   #quit(): void {
