@@ -58,6 +58,7 @@ export class Drafts {
   /** How many writes are under way, and the names whose text has changed since they began. */
   #writes = 0;
   readonly #changed = new Set<string>();
+  readonly #listeners = new Set<() => void>();
   /** The remaining slots, the newest draft first. */
   #others: readonly Slot[] = [];
 
@@ -98,6 +99,13 @@ export class Drafts {
     this.#changed.add(name);
     // On a slow disk, a write for every key would fall further and further behind.
     if (this.#writes === 0) this.flush();
+    for (const listen of this.#listeners) listen();
+  }
+
+  /** Reports this tab's writes. Returns a function that unsubscribes. */
+  subscribe(listen: () => void): () => void {
+    this.#listeners.add(listen);
+    return () => void this.#listeners.delete(listen);
   }
 
   /** Writes all changes without waiting for earlier writes. Call it when the page may be closing. */

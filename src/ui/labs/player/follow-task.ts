@@ -2,11 +2,13 @@
 import type { Lab } from '../../../labs/format/lab.ts';
 import type { JournalEntry } from '../../../protocol/action.ts';
 import { type CheckResult, isStudentAction } from '../../../protocol/lab.ts';
+import { draftsOf } from '../../session/session-drafts.ts';
 import type { Session } from '../../session/session.ts';
 import { checkLab } from '../state/check-lab.ts';
 import { currentTask, type LabTask, labsStore, updateAttempt, updateTask } from '../state/store.ts';
 import { saveFilesOnLeaving } from './keep-typed-files.ts';
 import { measureTime } from './time-spent.ts';
+import { recordUnwritten } from './unwritten-files.ts';
 
 const CHECK_EVERY_IN_MS = 1_000;
 /** Checks share the worker with the student's commands, and take at most this share of its time. */
@@ -52,6 +54,7 @@ export function recordAttempt(session: Session, lab: Lab): void {
   const actions = actionsOf(journal);
   // First, because the change of the attempt saves the run.
   updateTask(lab, ({ attempt }) => (attempt.isSubmitted ? {} : { branches: branchesOf(session) }));
+  recordUnwritten(session, lab, nowUsOf(session));
   updateAttempt(lab, () => ({ actions, endUs: Math.max(nowUsOf(session), actions.at(-1)?.atUs ?? 0) }));
 }
 
@@ -107,11 +110,15 @@ export function followTask(session: Session, lab: Lab): () => void {
   });
   const stopMeasuring = measureTime(lab, () => isUp(session));
   const stopSavingFiles = saveFilesOnLeaving(session, lab);
+  const stopFollowingDrafts = draftsOf(session).subscribe(
+    () => isUp(session) && recordUnwritten(session, lab, nowUsOf(session)),
+  );
   return () => {
     isStopped = true;
     clearTimeout(timer);
     stopMeasuring();
     stopSavingFiles();
+    stopFollowingDrafts();
     unsubscribe();
   };
 }

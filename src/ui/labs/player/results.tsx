@@ -1,4 +1,5 @@
 /** The end of a run: the total, and each task with its score. */
+import { useState } from 'react';
 import { failedChecksOf, FULL_SCORE } from '../../../labs/attempt.ts';
 import { type Exam, mainDomainOf } from '../../../labs/competencies.ts';
 import { passesExam } from '../../../labs/exams.ts';
@@ -16,13 +17,23 @@ import { formatTime } from './format-time.ts';
 import css from './results.module.css';
 import { isUngraded } from './submit.ts';
 import { failuresFirst, STATUS_GLYPHS, taskStatusOf } from './task-status.ts';
+import { hasUnwritten } from './unwritten-files.ts';
 
 const COLUMNS = ['task', 'domain', 'result', 'time', 'hints', 'score'] as const;
+
+/** Grading adds the unwritten files to the work. Once it has failed, the rest can be handed in without them. */
+function useIsHandInReady(): boolean {
+  const isFailing = useLabs(({ error }) => error !== null);
+  const [hasFailed, setFailed] = useState(false);
+  if (isFailing && !hasFailed) setFailed(true);
+  return useLabs(({ tasks }) => !tasks.some(hasUnwritten)) || hasFailed;
+}
 
 export function Results() {
   const t = useText();
   const run = useLabs((state) => state.run);
   const tasks = useLabs((state) => state.tasks);
+  const isHandInReady = useIsHandInReady();
   const sum = (of: (task: LabTask) => number) => tasks.reduce((total, task) => total + of(task), 0);
   const [score, total] = [sum(({ grade }) => grade?.score ?? 0), tasks.length * FULL_SCORE];
   const graded = sum((task) => Number(!isUngraded(task)));
@@ -59,7 +70,7 @@ export function Results() {
           </label>
         )}
       </div>
-      <HandIn />
+      {isHandInReady && <HandIn />}
       <TaskTable tasks={failed} heading={t('lab.results.failed')} />
       {isGraded && run?.mockExam !== undefined && <MockExamResult mockExam={run.mockExam} />}
       {isGraded && run?.mockExam !== undefined && <NextSteps exam={run.mockExam.exam} />}

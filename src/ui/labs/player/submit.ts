@@ -1,5 +1,5 @@
 /** Grades tasks and ends runs. */
-import { type Grade, gradeOf, regradeRequest } from '../../../labs/attempt.ts';
+import { type Attempt, type Grade, gradeOf, regradeRequest } from '../../../labs/attempt.ts';
 import type { Lab } from '../../../labs/format/lab.ts';
 import type { CheckResult } from '../../../protocol/lab.ts';
 import { fileEditsOf } from '../../session/file-edits.ts';
@@ -18,6 +18,7 @@ import {
 import { recordAttempt } from './follow-task.ts';
 import { keepTypedFiles } from './keep-typed-files.ts';
 import { catchUpWithClock } from './time-spent.ts';
+import { attemptsWithUnwritten } from './unwritten-files.ts';
 
 /** The running cluster saves a replay. If it fails or is closed meanwhile, the replay takes over. */
 function finalResults(
@@ -36,16 +37,40 @@ function finalResults(
   }).catch(() => checkByReplay(connect, request));
 }
 
+interface Graded {
+  readonly attempt: Attempt;
+  readonly grade: Grade;
+}
+
+/** Half-finished text can break what worked, so an unwritten file is left out if it lowers the score. */
+async function bestGrade(connect: ConnectEngine, task: LabTask, session: Session | null): Promise<Graded> {
+  const graded: Graded[] = [];
+  for (const attempt of attemptsWithUnwritten(task)) {
+    const results = await finalResults(
+      connect,
+      { ...task, attempt },
+      attempt === task.attempt ? session : null,
+    );
+    const grade = gradeOf(task.lab, results, attempt.hints);
+    if (grade.passed) return { attempt, grade };
+    graded.push({ attempt, grade });
+  }
+  return graded.reduce((best, one) => (one.grade.score > best.grade.score ? one : best));
+}
+
 const unstableIn = ({ results }: Grade, live: readonly CheckResult[]): CheckResult | undefined =>
   results.find(({ id, passed }) => !passed && live.some((one) => one.id === id && one.passed));
 
-function storeGrade({ lab, attempt }: LabTask, grade: Grade): void {
+function storeGrade({ lab, attempt: { actions } }: LabTask, { attempt, grade }: Graded): void {
   const { run, review } = labsStore.getState();
   updateTask(lab, (task) => ({
     grade,
     unstableId: unstableIn(grade, task.live)?.id,
-    attempt: attempt.isSubmitted ? attempt : task.attempt,
+    ...(attempt.isSubmitted && { attempt, unwritten: [] }),
   }));
+  // The open cluster lacks the files that have joined the attempt.
+  if (attempt.actions !== actions && currentTask()?.lab === lab)
+    labsStore.setState(({ generation }) => ({ session: null, generation: generation + 1 }));
   if (run === null || review !== null) return;
   recordGrade(lab, attempt, grade, run.mode);
 }
@@ -77,16 +102,23 @@ export function submitTask(connect: ConnectEngine, { givesUp = false } = {}): Pr
     catchUpWithClock();
     const task = taskOf(lab);
     if (task === undefined) return;
-    const ended = { ...task, attempt: endedAttempt(task.attempt, Date.now(), deadlineInMs) };
+    const submittedInMs = Date.now();
+    const isLast = givesUp || run?.mode === 'exam';
     // Time stands still meanwhile, so that the debrief ends where the graded attempt does.
     session.playhead.pause();
-    const results = await finalResults(connect, task, session).finally(() => {
+    const { attempt, grade } = await bestGrade(
+      connect,
+      isLast ? task : { ...task, unwritten: [] },
+      session,
+    ).finally(() => {
       if (labsStore.getState().session === session) session.playhead.play();
     });
-    const grade = gradeOf(lab, results, task.attempt.hints);
-    const endsTask = grade.passed || givesUp || run?.mode === 'exam';
+    const endsTask = grade.passed || isLast;
     if (endsTask) session.playhead.pause();
-    storeGrade(endsTask ? ended : task, grade);
+    storeGrade(task, {
+      attempt: endsTask ? endedAttempt(attempt, submittedInMs, deadlineInMs) : attempt,
+      grade,
+    });
   });
 }
 
@@ -120,9 +152,14 @@ export function gradeEndedTasks(connect: ConnectEngine): Promise<void> {
       const { tasks } = labsStore.getState();
       const task = tasks.find(isUngraded);
       if (task === undefined) return;
-      const isSkipped = task.attempt.actions.length === 0 && tasks.length > 1;
-      const results = isSkipped ? [] : await finalResults(connect, task, null);
-      storeGrade(task, gradeOf(task.lab, results, task.attempt.hints));
+      const { lab, attempt } = task;
+      const isSkipped = attempt.actions.length === 0 && tasks.length > 1;
+      storeGrade(
+        task,
+        isSkipped
+          ? { attempt, grade: gradeOf(lab, [], attempt.hints) }
+          : await bestGrade(connect, task, null),
+      );
     }
   });
 }

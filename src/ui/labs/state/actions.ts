@@ -99,7 +99,7 @@ function freshTask(lab: Lab, { id, seed, source }: LabRef): LabTask {
     isSubmitted: false,
     revision: LAB_REVISION,
   };
-  return { lab, attempt, branches: undefined, live: [], passingSinceUs: {}, grade: null };
+  return { lab, attempt, branches: undefined, unwritten: [], live: [], passingSinceUs: {}, grade: null };
 }
 
 function runState(

@@ -6,7 +6,7 @@ import { lockRun } from './run-lock.ts';
 import { actionCountOf, recordKeyOf, type SavedRun, savedRunIn, savedRunOf } from './saved-runs.ts';
 import { type LabsState, labsStore, NO_RUN } from './store.ts';
 
-/** For the time spent and the simulated time, which change all the time. */
+/** For the time spent, the simulated time and the text in vi, which change all the time. */
 const SAVE_TIME_EVERY_IN_MS = 3_000;
 
 export interface RunOwner {
@@ -55,7 +55,9 @@ function keepSaving(key: string, { revision }: StoredRecord, onConflict: () => v
   const stopListening = records.subscribe((written) => void (written === recordKey && save()));
   const timer = setInterval(saveTime, SAVE_TIME_EVERY_IN_MS);
   const listeners = new AbortController();
-  addEventListener('pagehide', saveTime, { signal: listeners.signal });
+  // A tablet may discard a hidden tab without `pagehide`.
+  for (const type of ['pagehide', 'visibilitychange'])
+    addEventListener(type, saveTime, { signal: listeners.signal });
   void save();
   return (savesTime: boolean) => {
     if (savesTime) saveTime();

@@ -9,7 +9,8 @@ import type { LabsState, LabTask, TaskBranch } from './store.ts';
 
 export const RUN_KEY_PREFIX = 'lab-run.';
 
-export interface SavedTask extends Pick<LabTask, 'grade' | 'passingSinceUs' | 'isFlagged' | 'branches'> {
+export interface SavedTask
+  extends Pick<LabTask, 'grade' | 'passingSinceUs' | 'isFlagged' | 'branches' | 'unwritten'> {
   readonly attempt: Omit<Attempt, 'source'>;
 }
 
@@ -49,12 +50,20 @@ export function savedRunOf(key: string, { run, tasks, current, deadlineInMs }: L
   if (run === null) throw new Error('no run is open');
   // The run already holds the lab's source.
   const saved = tasks.map(
-    ({ attempt: { source: _source, ...attempt }, grade, passingSinceUs, isFlagged, branches }) => ({
+    ({
+      attempt: { source: _source, ...attempt },
+      grade,
+      passingSinceUs,
+      isFlagged,
+      branches,
+      unwritten = [],
+    }) => ({
       attempt,
       grade,
       passingSinceUs,
       ...(isFlagged && { isFlagged }),
       ...(branches && { branches }),
+      ...(unwritten.length > 0 && { unwritten }),
     }),
   );
   return { key, run, tasks: saved, current, deadlineInMs, savedAtInMs: Date.now(), release: RELEASE };

@@ -4,6 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import type { FileProblem } from '../../../base/schema/file-problem.ts';
 import type { Attempt, Grade } from '../../../labs/attempt.ts';
 import type { Lab } from '../../../labs/format/lab.ts';
+import type { Action } from '../../../protocol/action.ts';
 import type { CheckResult } from '../../../protocol/lab.ts';
 import type { TranslatableText } from '../../kit/i18n.ts';
 import type { Session } from '../../session/session.ts';
@@ -41,6 +42,8 @@ export interface LabTask {
   readonly unstableId?: string | undefined;
   /** In a mock exam, the student wants to come back to it. */
   readonly isFlagged?: boolean;
+  /** The saves that would write the text in its vi and nano. Grading decides which of them join the attempt. */
+  readonly unwritten?: readonly Action[];
   /** What waits in its terminals while another task is shown. A reload finds only its text, in a draft. */
   readonly typedAhead?: readonly TypedAhead[];
 }

@@ -35,6 +35,12 @@ function withDraft(file: OpenFile, drafts: Drafts): Pick<BufferState, 'text' | '
   };
 }
 
+/** What `:w` would write, also while the editor is not shown. Undefined if the file is unchanged. */
+export function unwrittenTextOf(file: OpenFile, drafts: Drafts): string | undefined {
+  const { text, notice } = withDraft(file, drafts);
+  return notice === 'restored' ? toFile(text) : undefined;
+}
+
 export class FileBuffer {
   readonly store: StoreApi<BufferState>;
   readonly #drafts: Drafts;
