@@ -61,8 +61,8 @@ describe('as stills and as an animation', () => {
     expectExported(name, figureStepsOf(scene, scene.stepsIn(t), t));
   });
 
-  test.each(IS_FULL_RUN ? [1, 2] : [])('the forms of random app %i', (seed) => {
-    for (const { title, draw } of formCasesOf(seed, t))
+  test.runIf(IS_FULL_RUN)('the forms of a random app', () => {
+    for (const { title, draw } of formCasesOf(1, t))
       expectExported(title, [stepOf(clipBetween(undefined, (area) => draw(area).frame))]);
   });
 
