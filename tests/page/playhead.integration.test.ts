@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { IS_FULL_RUN } from '../../src/base/testing/test-size.ts';
 import type { TestPage } from './driver/test-page.ts';
-import { chooseSpeed } from './support/controls.ts';
+import { chooseSpeed, resetCluster } from './support/controls.ts';
 import { goToPost, openWithFirstPod, phaseOfWeb, selectPost } from './support/first-pod.ts';
 import { podRow, showPods } from './support/pods.ts';
 import { buttonOf, inspectorOf } from './support/regions.ts';
@@ -171,6 +171,20 @@ test('a bookmark is named, reached with J and L, kept after a reload, and delete
   await page.keyboard.press('m');
   await sheet.getByRole('button', { name: 'Delete the bookmark' }).click();
   await expect(bookmark).toHaveCount(0);
+});
+
+test('a reset keeps the bookmarks of other branches, also after a reload', async () => {
+  const page = await openWithFirstPod();
+  await page.input(() => page.session.mark('image pulled'));
+  const bookmark = buttonOf(page, /^image pulled, marked at /);
+  await expect(bookmark).toBeVisible();
+  await resetCluster(page);
+  await page.eventually(() => page.session.state.branch).toBe('branch-2');
+  await expect(bookmark).toHaveCount(0);
+
+  await reloadPaused(page);
+  await page.input(() => page.session.switchBranch('main'));
+  await expect(bookmark).toBeVisible();
 });
 
 test('the speed changes during playback, which pauses exactly when a Pod becomes Running', async () => {

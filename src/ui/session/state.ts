@@ -393,7 +393,6 @@ export const initialState: SessionState = {
 export const freshWorldState = ({ canvas }: SessionState): Partial<SessionState> => ({
   ...cardsClosed(baseOf(canvas)),
   hasActed: false,
-  bookmarks: [],
   selection: null,
   pinned: false,
   subjects: [],
