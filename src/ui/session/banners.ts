@@ -158,7 +158,7 @@ export function showStorageNotice(store: SessionStore, { kind, ...params }: Stor
   showBanner(store, {
     id: kind === 'lost' || kind === 'torn' ? 'found' : 'storage',
     // Presenter mode hides notes, but a speaker must know that nothing is saved.
-    tone: kind === 'stopped' ? 'problem' : 'note',
+    tone: kind === 'stopped' || kind === 'stalled' ? 'problem' : 'note',
     text: { code: `storage.${kind}`, params },
   });
 }

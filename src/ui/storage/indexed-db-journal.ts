@@ -25,6 +25,7 @@ import { LocalStorageBackup } from './local-storage-backup.ts';
 import { PERSIST_FROM_ACTIONS, requestPersistentStorage } from './persistent-storage.ts';
 import { type StepLogEntry, checksummedEntry } from './step-log.ts';
 import { SessionLock } from './session-lock.ts';
+import { startStallTimer } from './stall-timer.ts';
 
 const DATABASE = 'kube-orrery';
 const STORE = 'session';
@@ -34,7 +35,7 @@ const RETRY_DELAY_IN_MS = 200;
 
 /**
  * Stores one checksummed entry per step, a small record for the position, and one record per inactive session.
- * There are no timeouts, because a busy machine responds late. Only an error counts as a failure.
+ * A busy machine responds late, so a long wait is reported but never given up. Only an error counts as a failure.
  */
 export class IndexedDbJournal implements Journal {
   readonly visit = `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 8)}`;
@@ -51,13 +52,18 @@ export class IndexedDbJournal implements Journal {
   #hasAskedToPersist = false;
   #queue: Promise<unknown> = Promise.resolve();
   #hasFailed = false;
+  #isStalled = false;
+  #stopStallTimer: (() => void) | undefined;
   /** Counts how often the storage was opened. */
   #round = 0;
   #isClosed = true;
 
   constructor(tell: (news: StorageNotice) => void) {
     this.#tell = tell;
-    this.#lock = new SessionLock(this.visit, () => tell({ kind: 'elsewhere' }));
+    this.#lock = new SessionLock(this.visit, () => {
+      this.#stopWaiting();
+      tell({ kind: 'elsewhere' });
+    });
   }
 
   readonly expects = hasCanary;
@@ -67,8 +73,8 @@ export class IndexedDbJournal implements Journal {
     this.#isClosed = false;
     const round = this.#round;
     try {
-      await this.#lock.take();
-      return await this.#read();
+      await this.#reportingStall(this.#lock.take());
+      return await this.#reportingStall(this.#read());
     } catch (error) {
       // A page that goes away has given up its own question.
       if (round === this.#round && !this.#isClosed) this.#tell({ kind: 'refused' });
@@ -89,6 +95,26 @@ export class IndexedDbJournal implements Journal {
     void database?.then((open) => open.close()).catch(() => undefined);
     this.#lock.free();
   };
+
+  async #reportingStall<T>(response: Promise<T>): Promise<T> {
+    this.#stopStallTimer?.();
+    this.#stopStallTimer = startStallTimer(() => {
+      // The warning about a failed write says more.
+      this.#isStalled = !this.#hasFailed && !this.#isClosed;
+      if (this.#isStalled) this.#tell({ kind: 'stalled' });
+    });
+    try {
+      return await response;
+    } finally {
+      this.#stopWaiting();
+    }
+  }
+
+  #stopWaiting(): void {
+    this.#stopStallTimer?.();
+    if (this.#isStalled) this.#tell({ kind: 'resumed' });
+    this.#isStalled = false;
+  }
 
   async #read(): Promise<StoredSessions> {
     const database = await this.#opened();
@@ -154,7 +180,7 @@ export class IndexedDbJournal implements Journal {
     if (this.#entries.length > 0 && !hasCanary()) this.#backup.restore();
     let wasCleared: boolean;
     try {
-      wasCleared = await this.#putWithRetries(change);
+      wasCleared = await this.#reportingStall(this.#putWithRetries(change));
     } catch (error) {
       if (!this.#hasFailed && !this.#isClosed) {
         this.#hasFailed = true;

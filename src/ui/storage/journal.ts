@@ -113,6 +113,8 @@ export type StorageNotice =
         | 'elsewhere'
         /** A write failed. */
         | 'stopped'
+        /** Storage has not responded for seconds. */
+        | 'stalled'
         /** Writes succeed again, and nothing is missing. */
         | 'resumed'
         /** Storage was cleared while the page was open, and everything was written again. */

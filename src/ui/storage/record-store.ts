@@ -1,6 +1,8 @@
 /** JSON values by key in IndexedDB, for work outside the session's journal. A stale tab cannot overwrite one. */
 import { type IDBPDatabase, openDB } from 'idb';
 import { createStore } from 'zustand/vanilla';
+import { groupBy } from '../../base/collections/group-by.ts';
+import { startStallTimer } from './stall-timer.ts';
 
 /** Not the journal's database: earlier releases could not open that one at a higher version. */
 const DATABASE = 'kube-orrery-records';
@@ -21,7 +23,7 @@ export interface StoredRecord {
   readonly revision: Revision | null;
 }
 
-export type StorageFailure = 'full' | 'refused';
+export type StorageFailure = 'full' | 'refused' | 'stalled';
 
 /** After a conflict, `record` is what the other tab wrote. After a failure, it is what could not be written. */
 export interface WriteResult {
@@ -37,7 +39,7 @@ interface PendingWrite extends StoredRecord {
   readonly seen: Readonly<Record<string, number>>;
 }
 
-const NO_RECORD: StoredRecord = { value: null, revision: null };
+export const NO_RECORD: StoredRecord = { value: null, revision: null };
 
 /** Whether a write continues the record. A missing record was evicted or cleared, so any write restores it. */
 function continues({ revision: current }: StoredRecord, { revision, seen }: PendingWrite): boolean {
@@ -52,6 +54,12 @@ function withPendingWrites(stored: StoredRecord | undefined, writes: readonly Pe
   if (next === undefined) return record;
   const rest = writes.filter((write) => write !== next);
   return withPendingWrites({ value: next.value, revision: next.revision }, rest);
+}
+
+function withAllPendingWrites(records: Map<string, StoredRecord>, writes: readonly PendingWrite[]) {
+  for (const [key, ofKey] of groupBy(writes, (write) => write.key))
+    records.set(key, withPendingWrites(records.get(key), ofKey));
+  return records;
 }
 
 const nameOf = ({ revision, key }: PendingWrite): string => `${PENDING_WRITE}${revision.writer}.${key}`;
@@ -89,7 +97,7 @@ const failureOf = (error: unknown): StorageFailure =>
 
 /** No method rejects, and calls take effect in order. To delete a record, write null. */
 export class RecordStore {
-  /** The keys whose latest write has failed. */
+  /** The keys whose latest write has failed, and the keys and prefixes that wait for a stalled database. */
   readonly failures = createStore<ReadonlyMap<string, StorageFailure>>(() => new Map());
   /** By key, this page's latest write while it is pending. localStorage may have no room for it. */
   readonly #unconfirmed = new Map<string, PendingWrite>();
@@ -97,6 +105,25 @@ export class RecordStore {
   #count = 0;
   #database: Promise<IDBPDatabase> | null = null;
   #queue: Promise<unknown> = Promise.resolve();
+  /** The key or prefix of each call in the queue. */
+  readonly #waiting: string[] = [];
+  #isStalled = false;
+  readonly #onStall = new Set<() => void>();
+
+  /** The result of a call to this store, or undefined as soon as the database counts as stalled. */
+  unlessStalled<T>(response: Promise<T>): Promise<T | undefined> {
+    return new Promise((resolve) => {
+      const giveUp = () => resolve(undefined);
+      if (this.#isStalled) return giveUp();
+      this.#onStall.add(giveUp);
+      void response.then(resolve).finally(() => this.#onStall.delete(giveUp));
+    });
+  }
+
+  /** What is known of the records without the database: their pending writes. */
+  readPending(prefix: string): ReadonlyMap<string, StoredRecord> {
+    return withAllPendingWrites(new Map(), this.#pendingWrites(prefix));
+  }
 
   /** Where IndexedDB is refused, only pending writes are found. The next write reports the failure. */
   async read(key: string): Promise<StoredRecord> {
@@ -106,18 +133,14 @@ export class RecordStore {
   /** The records whose keys start with `prefix`, including deleted ones. */
   async readAll(prefix: string): Promise<ReadonlyMap<string, StoredRecord>> {
     // Before the database: another tab may confirm and clear a pending write meanwhile.
-    const writes = this.#pendingWrites().filter(({ key }) => key.startsWith(prefix));
-    const records = await this.#withDatabase(async (database) => {
+    const writes = this.#pendingWrites(prefix);
+    const records = await this.#withDatabase(prefix, async (database) => {
       const range = IDBKeyRange.bound(prefix, `${prefix}\uffff`);
       const { store, done } = database.transaction(STORE);
       const [keys, values] = await Promise.all([store.getAllKeys(range), store.getAll(range), done]);
       return new Map(keys.map((key, i) => [key as string, values[i] as StoredRecord]));
     }).catch(() => new Map<string, StoredRecord>());
-    for (const key of new Set(writes.map((write) => write.key))) {
-      const ofKey = writes.filter((write) => write.key === key);
-      records.set(key, withPendingWrites(records.get(key), ofKey));
-    }
-    return records;
+    return withAllPendingWrites(records, writes);
   }
 
   /**
@@ -157,8 +180,10 @@ export class RecordStore {
     return () => channel?.close();
   }
 
-  #pendingWrites(): readonly PendingWrite[] {
-    return [...storedPendingWrites(), ...this.#unconfirmed.values()];
+  #pendingWrites(prefix = ''): readonly PendingWrite[] {
+    return [...storedPendingWrites(), ...this.#unconfirmed.values()].filter(({ key }) =>
+      key.startsWith(prefix),
+    );
   }
 
   #begin(key: string, value: unknown, base: Revision | null): PendingWrite {
@@ -215,7 +240,7 @@ export class RecordStore {
           write.key === key && (write.revision.writer !== this.#writer || write.revision.count < count),
       );
     try {
-      return await this.#withDatabase(async (database): Promise<WriteResult> => {
+      return await this.#withDatabase(key, async (database): Promise<WriteResult> => {
         const { store, done } = database.transaction(STORE, 'readwrite');
         // An aborted transaction also rejects the request, and only one of the two is awaited.
         done.catch(() => undefined);
@@ -243,9 +268,21 @@ export class RecordStore {
     channel?.close();
   }
 
+  #setStalled(isStalled: boolean): void {
+    if (!isStalled && !this.#isStalled) return;
+    this.#isStalled = isStalled;
+    if (isStalled) for (const giveUp of this.#onStall) giveUp();
+    const waiting = isStalled ? this.#waiting.map((key) => [key, 'stalled'] as const) : [];
+    const failed = [...this.failures.getState()].filter(([, failure]) => failure !== 'stalled');
+    this.failures.setState(new Map([...waiting, ...failed]), true);
+  }
+
   /** Any failure may be a connection that the browser has closed, so the work is tried again on a new one. */
-  #withDatabase<T>(work: (database: IDBPDatabase) => Promise<T>): Promise<T> {
+  #withDatabase<T>(key: string, work: (database: IDBPDatabase) => Promise<T>): Promise<T> {
+    this.#waiting.push(key);
+    if (this.#isStalled) this.#setStalled(true);
     const attempt = async () => {
+      const stopTimer = startStallTimer(() => this.#setStalled(true));
       try {
         this.#database ??= openDB(DATABASE, 1, {
           upgrade: (database) => void database.createObjectStore(STORE),
@@ -256,10 +293,13 @@ export class RecordStore {
         void this.#database?.then((database) => database.close()).catch(() => undefined);
         this.#database = null;
         throw error;
+      } finally {
+        stopTimer();
+        this.#setStalled(false);
       }
     };
     const result = this.#queue.then(attempt).catch(attempt);
-    this.#queue = result.catch(() => undefined);
+    this.#queue = result.catch(() => undefined).then(() => this.#waiting.shift());
     return result;
   }
 }

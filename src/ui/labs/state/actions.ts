@@ -6,10 +6,20 @@ import { fileEditsOf, saveInLab } from '../../session/file-edits.ts';
 import { isInLabs, isPlaceReady } from '../../session/place.ts';
 import { goTo } from '../../session/places/navigator.ts';
 import type { Session } from '../../session/session.ts';
+import { records } from '../../storage/record-store.ts';
 import { placeOfLabs, searchOfLab, searchOfPage } from './labs-place.ts';
+import { joinRuns } from './late-run.ts';
 import { isSingleLab, type LabMode, type LabRun, randomSeed, runKeyOf } from './run.ts';
 import { ownRun, type RunOwner } from './run-owner.ts';
-import { actionCountOf, isUnfinished, type SavedRun, type SavedWork } from './saved-runs.ts';
+import {
+  actionCountOf,
+  isUnfinished,
+  recordKeyOf,
+  savedRunIn,
+  savedRunOf,
+  type SavedRun,
+  type SavedWork,
+} from './saved-runs.ts';
 import {
   currentTask,
   endedAttempt,
@@ -150,6 +160,30 @@ async function showRun(
   replaceRun(runState(run, labs, isAhead ? imported : own));
   owner = next;
   owner.startSaving();
+  void next.late?.then((stored) => {
+    if (stored && (!isRetake || isUnfinished(stored))) restoreLate(key, labs, stored);
+  });
+}
+
+/** The writes that waited for storage are about to replace `stored`, so it joins the run wherever that is now. */
+function restoreLate(key: string, labs: readonly Lab[], stored: SavedRun): void {
+  if (owner?.key !== key)
+    return void records.update(recordKeyOf(key), (record) => {
+      const recent = savedRunIn(recordKeyOf(key), record);
+      return recent === undefined ? stored : joinRuns(stored, recent);
+    });
+  const state = labsStore.getState();
+  // The time of the earlier save dates tasks that ended before 2.0.0.
+  const joined = { ...joinRuns(stored, savedRunOf(key, state)), savedAtInMs: stored.savedAtInMs };
+  labsStore.setState({
+    ...runState(joined.run, labs, joined),
+    session: null,
+    generation: state.generation + 1,
+  });
+  const stop = labsStore.subscribe(({ session, page }) => {
+    if (session !== null || page !== 'run') stop();
+    session?.say({ id: 'joined', tone: 'note', text: { code: 'lab.storage.joined' } });
+  });
 }
 
 /** Resumes the run if this browser has started it before. */

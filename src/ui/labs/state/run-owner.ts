@@ -1,6 +1,6 @@
 /** Makes this tab the only one that saves a run, and saves every change until another tab takes over. */
 import { PERSIST_FROM_ACTIONS, requestPersistentStorage } from '../../storage/persistent-storage.ts';
-import { records, type StoredRecord } from '../../storage/record-store.ts';
+import { NO_RECORD, records, type StoredRecord } from '../../storage/record-store.ts';
 import { removeLegacyValue } from './legacy-storage.ts';
 import { lockRun } from './run-lock.ts';
 import { actionCountOf, recordKeyOf, type SavedRun, savedRunIn, savedRunOf } from './saved-runs.ts';
@@ -13,6 +13,8 @@ export interface RunOwner {
   readonly key: string;
   /** What was saved before this tab got the run. */
   readonly saved: SavedRun | undefined;
+  /** Set if storage was stalled. It resolves with the stored run, unless `saved` is that run. */
+  readonly late: Promise<SavedRun | undefined> | undefined;
   /** Call it once the store shows the run. */
   readonly startSaving: () => void;
   /** Saves a last time, and lets other tabs have the run. Call it before the store shows something else. */
@@ -84,12 +86,21 @@ export async function ownRun(key: string, takesOver: boolean): Promise<RunOwner 
   const unlock = await lockRun(key, takesOver, onTakenOver);
   if (unlock === null) return null;
   // A new revision in the transaction that reads the run: from here on, the former owner's writes conflict.
-  let found: StoredRecord = { value: null, revision: null };
-  const claim = await records.update(recordKeyOf(key), (current) => (found = current).value);
-  const record = claim.status === 'saved' ? claim.record : found;
+  const recordKey = recordKeyOf(key);
+  let found = NO_RECORD;
+  const claiming = records.update(recordKey, (current) => (found = current).value);
+  const claim = await records.unlessStalled(claiming);
+  if (claim === undefined) found = records.readPending(recordKey).get(recordKey) ?? NO_RECORD;
+  const record = claim?.status === 'saved' ? claim.record : found;
+  const saved = savedRunIn(recordKey, record);
+  const readLate = () => {
+    const stored = savedRunIn(recordKey, found);
+    return stored?.savedAtInMs === saved?.savedAtInMs ? undefined : stored;
+  };
   return {
     key,
-    saved: savedRunIn(recordKeyOf(key), record),
+    saved,
+    late: claim === undefined ? claiming.then(readLate) : undefined,
     startSaving: () => {
       stopSaving = keepSaving(key, record, onTakenOver);
     },

@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react';
 import { type Attempt, attemptFrom } from '../../../labs/attempt.ts';
 import { RELEASE } from '../../../protocol/release.ts';
+import { LoadError } from '../../session/places/loader.ts';
 import { records, type StoredRecord } from '../../storage/record-store.ts';
 import { legacyKeys, readLegacyValue } from './legacy-storage.ts';
 import type { LabRun } from './run.ts';
@@ -83,25 +84,34 @@ export function savedRunIn(recordKey: string, record: StoredRecord | undefined):
   }
 }
 
+/** Throws LoadError if only a stalled database could have the run. */
 export async function readSavedRun(key: string): Promise<SavedRun | undefined> {
-  return savedRunIn(recordKeyOf(key), await records.read(recordKeyOf(key)));
+  const recordKey = recordKeyOf(key);
+  const record = await records.unlessStalled(records.read(recordKey));
+  const saved = savedRunIn(recordKey, record ?? records.readPending(recordKey).get(recordKey));
+  if (record === undefined && saved === undefined) throw new LoadError({ code: 'lab.storage.unread' });
+  return saved;
 }
 
 /** The most recent first. */
-export async function savedRuns(): Promise<readonly SavedRun[]> {
-  const stored = await records.readAll(RUN_KEY_PREFIX);
+function runsIn(stored: ReadonlyMap<string, StoredRecord>): readonly SavedRun[] {
   return [...new Set([...stored.keys(), ...legacyKeys(RUN_KEY_PREFIX)])]
     .flatMap((recordKey) => savedRunIn(recordKey, stored.get(recordKey)) ?? [])
     .sort((a, b) => b.savedAtInMs - a.savedAtInMs);
 }
 
-/** Undefined until they are read. Follows other tabs. */
+export const savedRuns = async (): Promise<readonly SavedRun[]> =>
+  runsIn(await records.readAll(RUN_KEY_PREFIX));
+
+/** Undefined until they are read, or storage counts as stalled. Follows other tabs. */
 export function useSavedRuns(): readonly SavedRun[] | undefined {
   const [runs, setRuns] = useState<readonly SavedRun[]>();
   useEffect(() => {
-    const read = () => void savedRuns().then(setRuns);
-    read();
-    return records.subscribe((key) => key.startsWith(RUN_KEY_PREFIX) && read());
+    const read = () => savedRuns().then(setRuns);
+    void records
+      .unlessStalled(read())
+      .then(() => setRuns((known) => known ?? runsIn(records.readPending(RUN_KEY_PREFIX))));
+    return records.subscribe((key) => key.startsWith(RUN_KEY_PREFIX) && void read());
   }, []);
   return runs;
 }

@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { records, type Revision, type StoredRecord } from '../../storage/record-store.ts';
+import { NO_RECORD, records, type Revision, type StoredRecord } from '../../storage/record-store.ts';
 import { readLegacyValue, removeLegacyValue } from './legacy-storage.ts';
 
 interface Format<T> {
@@ -50,7 +50,13 @@ export function savedValue<T>({ key, read, migrate }: Format<T>): SavedValue<T> 
     records.subscribe((written) => {
       if (written === key) void records.read(key).then(continueFrom);
     });
-    const record = await records.read(key);
+    const reading = records.read(key);
+    if ((await records.unlessStalled(reading)) === undefined) {
+      continueFrom(records.readPending(key).get(key) ?? NO_RECORD);
+      void reading.then(migrateFrom);
+    } else migrateFrom(await reading);
+  };
+  const migrateFrom = (record: StoredRecord) => {
     const legacy = readLegacyValue(key);
     if (migrate && legacy !== null) {
       isMigrating = true;
