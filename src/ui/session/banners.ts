@@ -139,6 +139,13 @@ export const otherTabBanner = (go: () => void): Banner => ({
   back: { label: { code: 'storage.otherTab.switch' }, go },
 });
 
+export const ownChangesBanner = (go: () => void): Banner => ({
+  id: 'changes',
+  tone: 'note',
+  text: { code: 'storage.changes' },
+  back: { label: { code: 'storage.changes.go' }, go },
+});
+
 export const discardedInputBanner: Banner = {
   id: 'discarded',
   tone: 'note',

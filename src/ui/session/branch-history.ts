@@ -7,7 +7,7 @@ import {
   afterUndoRedo,
   type CardMoves,
 } from '../storage/card-arrangement.ts';
-import { listedBranchesOf } from '../storage/listed-branches.ts';
+import { asListed, listedBranchesOf } from '../storage/listed-branches.ts';
 import { withUserBookmark } from '../storage/user-bookmark-list.ts';
 import { branchSwitchedBanner, dismissBanner, isSwitchInMenu, showBanner } from './banners.ts';
 import type { UpdateOf } from './engine-port.ts';
@@ -61,6 +61,7 @@ export class BranchHistory {
     this.#hasChanged = this.isChanging || (step.kind !== 'act' && step.kind !== 'rename-branch');
     this.#unsent += 1;
     if ('branch' in step) dismissBanner(store, 'other-tab');
+    if ('branch' in step || step.kind === 'begin') dismissBanner(store, 'changes');
     return saver.take(step, () => {
       this.#unsent -= 1;
       // The engine failed while the step was being saved. It follows the replay, and leaves the playhead alone.
@@ -171,7 +172,7 @@ export class BranchHistory {
     const unconfirmed = this.#settle(commandId);
     const listed = branches.length > 1 ? listedBranchesOf(saver.current, current) : [current];
     store.setState({
-      branches: branches.map((one) => (listed.includes(one.id) ? one : { ...one, isUnlisted: true })),
+      branches: asListed(branches, listed),
       branch: current,
       unconfirmed,
     });
@@ -180,8 +181,9 @@ export class BranchHistory {
     const { engine } = store.getState();
     const canCompare = permits(store.getState(), 'compare');
     const hasSwitched = isSwitchInMenu({ branch: previous, branches: before }, store.getState());
+    const { name } = store.getState().branches[branches.indexOf(info)] ?? info;
     if (engine !== 'starting' && engine !== 'restarting' && hasSwitched)
-      showBanner(store, branchSwitchedBanner(info.name, exists(previous) ? previous : undefined, canCompare));
+      showBanner(store, branchSwitchedBanner(name, exists(previous) ? previous : undefined, canCompare));
     // The banner may point to the branch that is gone.
     else if (before.some(({ id }) => !exists(id))) dismissBanner(store, 'branch');
     saver.saveSoon(false);

@@ -32,6 +32,13 @@ export function restoreSession(deps: Deps, effect: MergeEffect): void {
     if (world.hasBeenReady) deps.onReplaced();
     return switcher.updateLinkBanner();
   }
+  if (effect.kind === 'reopened') {
+    switcher.load(effect.saved);
+    if (isReady) world.resumeAt = { us: effect.saved.place.playheadUs, plays };
+    world.start();
+    switcher.updateLinkBanner();
+    return switcher.offerChanges(effect.changed);
+  }
   // The user has already acted, and continues where they are, on a new branch of the saved session.
   const { saved, rename, left } = effect.joined;
   gate.renameBranches(rename);

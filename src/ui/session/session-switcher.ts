@@ -1,13 +1,14 @@
 /** Loads a saved session into the page, and switches between sessions: shared links, other worlds, and back. */
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import { RELEASE } from '../../protocol/release.ts';
+import { translatorFor } from '../kit/i18n.ts';
 import { withAppendedRun } from '../storage/appended-run.ts';
 import { branchRegistryOf } from '../storage/branch-registry.ts';
 import { DEFAULT_ARRANGEMENT } from '../storage/card-arrangement.ts';
-import { guestIdOf, guestSessionOf } from '../storage/guest-session.ts';
-import { joinSessions } from '../storage/joined-sessions.ts';
+import { guestSessionOf } from '../storage/guest-session.ts';
 import type { SavedSession, SessionPosition } from '../storage/journal.ts';
 import { localProvenance } from '../storage/link/run-fingerprint.ts';
+import { branchesOfMoment, withMomentShown } from '../storage/moment-branch.ts';
 import { FAILED_PREFIX, type SavedCluster, savedClustersOf } from '../storage/saved-clusters.ts';
 import type { SharedMoment } from '../storage/shared-moment.ts';
 import { sessionNameOf } from '../storage/storage-merge.ts';
@@ -17,6 +18,7 @@ import {
   branchSwitchedBanner,
   dismissBanner,
   otherTabBanner,
+  ownChangesBanner,
   restoreSessionBanner,
   showBanner,
   worldChangedBanner,
@@ -24,7 +26,7 @@ import {
 import type { InputGate } from './input-gate.ts';
 import type { PreparedRun } from './prepared.ts';
 import type { Core } from './session-core.ts';
-import { freshWorldState } from './state.ts';
+import { type Banner, freshWorldState } from './state.ts';
 import type { WorldLifecycle } from './world-lifecycle.ts';
 
 interface Deps
@@ -53,8 +55,10 @@ interface SwitchOptions {
   readonly returnTo?: string;
   /** Saves the current session under this name instead of its own. */
   readonly saveAs?: string;
-  /** A run to add to the session, and the name of its branch. */
-  readonly added?: readonly [PreparedRun, string | undefined];
+  /** Returns the session with further steps. */
+  readonly extended?: (next: SavedSession) => SavedSession;
+  /** The prepared run that those steps are. */
+  readonly run?: PreparedRun;
 }
 
 export class SessionSwitcher {
@@ -203,7 +207,8 @@ export class SessionSwitcher {
   /** Drops the state that belongs to the session on screen. */
   unload(): void {
     const { store } = this.#deps;
-    for (const id of ['engine', 'refused', 'branch', 'moment', 'retargeted']) dismissBanner(store, id);
+    for (const id of ['engine', 'refused', 'branch', 'moment', 'retargeted', 'changes'])
+      dismissBanner(store, id);
     store.setState(freshWorldState(store.getState()));
   }
 
@@ -216,47 +221,81 @@ export class SessionSwitcher {
     applyLinkView(shared.view);
   }
 
-  async openShared(shared: SharedMoment): Promise<void> {
-    const { engine, playhead, world, applyLinkView } = this.#deps;
-    const saved = guestSessionOf(shared);
-    const name = sessionNameOf(saved.place);
-    if (name !== this.currentName()) {
-      const returnTo = this.#link.left ?? this.currentName();
-      await this.#switchTo(name, saved.place, { fallback: saved, returnTo });
-    } else if (!world.isBooting) {
-      await engine.waitForFrontier(saved.place.playheadUs);
-      playhead.pause();
-      playhead.seek(saved.place.playheadUs);
-    }
-    applyLinkView(shared.view);
+  /** The name of the branch that shows a moment again after the user has changed it. */
+  get momentName(): string {
+    return translatorFor(this.#deps.store.getState().locale)('storage.changes.moment');
   }
 
-  /** Adds a moment of this world as a branch. It is saved whole before it is replayed, so a failure loses none of it. */
-  async openAsBranch(moment: SharedMoment, name: string): Promise<void> {
-    const { store, playhead, saver, world } = this.#deps;
-    const { seed, preset, playheadUs, playedTo } = moment.saved.place;
-    if (seed !== world.seed || preset !== world.preset) return this.openShared(moment);
+  offerChanges(branch: string | undefined): void {
+    const { store, switchBranch } = this.#deps;
+    if (branch === undefined) return dismissBanner(store, 'changes');
+    const updateOther = () => this.#link.guest !== undefined && this.updateLinkBanner();
+    const go = () => {
+      dismissBanner(store, 'changes');
+      updateOther();
+      switchBranch(branch);
+    };
+    showBanner(store, ownChangesBanner(go));
+    updateOther();
+  }
+
+  async openShared(shared: SharedMoment): Promise<void> {
+    const moment = guestSessionOf(shared);
+    const name = sessionNameOf(moment.place);
+    if (name === this.currentName()) await this.#showMoment(moment, this.momentName);
+    else {
+      let changed: string | undefined;
+      const extended = (found: SavedSession) => {
+        if (found === moment) return found;
+        const shown = withMomentShown(found, moment, this.momentName);
+        changed = shown.changed;
+        return shown.saved;
+      };
+      const returnTo = this.#link.left ?? this.currentName();
+      await this.#switchTo(name, moment.place, { fallback: moment, returnTo, extended });
+      this.offerChanges(changed);
+    }
+    this.#deps.applyLinkView(shared.view);
+  }
+
+  async openAsBranch(shared: SharedMoment, name: string): Promise<void> {
+    const { store, saver, world } = this.#deps;
+    const moment = guestSessionOf(shared);
+    const { seed, preset, guest } = moment.place;
+    const isKnown = branchesOfMoment(saver.current, guest).length > 0;
+    const hasWorkInLink =
+      (saver.inactive.get(sessionNameOf(moment.place))?.steps.length ?? 0) > moment.steps.length;
+    if (seed !== world.seed || preset !== world.preset || (hasWorkInLink && !isKnown))
+      return this.openShared(shared);
+    if (isKnown) return this.#showMoment(moment, this.momentName);
+    await this.#showMoment(moment, name, branchSwitchedBanner(name, store.getState().branch));
+  }
+
+  /** Shows a moment in this session. A new branch is saved whole before it is replayed, so a failure loses none of it. */
+  async #showMoment(moment: SavedSession, name: string, banner?: Banner): Promise<void> {
+    const { store, engine, playhead, saver, world } = this.#deps;
+    const us = moment.place.playheadUs;
     this.#deps.player.reset();
     playhead.pause();
-    const position = this.position();
-    const added: SavedSession = {
-      steps: [
-        { kind: 'rename-branch', branch: 'main', name, guest: guestIdOf(moment) },
-        ...moment.saved.steps.filter(({ kind }) => kind === 'act'),
-      ],
-      place: { ...this.#link, seed, preset, playheadUs, playedTo, bookmarks: [] },
-    };
-    const banner = branchSwitchedBanner(name, store.getState().branch);
-    store.setState({ engine: 'starting' });
-    await saver.extend(
-      (steps) => joinSessions({ steps, place: position }, added).saved,
-      (saved) => {
-        this.unload();
-        this.load(saved);
-        world.resumeAt = { us: playheadUs, plays: false, banner };
-        this.#restart();
-      },
-    );
+    const { current } = saver;
+    const { saved: shown, changed } = withMomentShown(current, moment, name);
+    const isOnBranch = shown.steps.length === current.steps.length;
+    if (isOnBranch && !world.isBooting) {
+      await engine.waitForFrontier(us);
+      playhead.seek(us);
+    } else if (!isOnBranch || world.resumeAt?.us !== us) {
+      store.setState({ engine: 'starting' });
+      await saver.extend(
+        (steps) => withMomentShown({ steps, place: current.place }, moment, name).saved,
+        (saved) => {
+          this.unload();
+          this.load(saved);
+          world.resumeAt = { us, plays: false, ...(banner && { banner }) };
+          this.#restart();
+        },
+      );
+    }
+    this.offerChanges(changed);
   }
 
   /** A session of another release must be opened by itself first, because that checks and migrates its runs. */
@@ -278,7 +317,8 @@ export class SessionSwitcher {
   async openRun(run: PreparedRun, name: string | undefined): Promise<void> {
     const { store, playhead, saver } = this.#deps;
     if (sessionNameOf(run) !== this.currentName()) {
-      await this.#switchTo(sessionNameOf(run), this.#freshPosition(run.preset), { added: [run, name] });
+      const extended = (next: SavedSession) => withAppendedRun(next, run, name);
+      await this.#switchTo(sessionNameOf(run), this.#freshPosition(run.preset), { extended, run });
       return;
     }
     this.#deps.player.reset();
@@ -331,10 +371,12 @@ export class SessionSwitcher {
     if (guest !== undefined && left === undefined) this.onInactiveSession(sessionNameOf(this.#deps.options));
   }
 
-  /** While a link is open, a banner leads back to the user's own session. */
+  /** While a link is open, a banner leads back to the user's own session. The offer of their changes comes first. */
   updateLinkBanner(): void {
+    const { store } = this.#deps;
     const { guest, left } = this.#link;
-    if (guest === undefined || left === undefined) dismissBanner(this.#deps.store, 'session');
+    const offersChanges = store.getState().banners.some(({ id }) => id === 'changes');
+    if (guest === undefined || left === undefined || offersChanges) dismissBanner(store, 'session');
     else this.#offerReturn('own', left);
   }
 
@@ -353,7 +395,7 @@ export class SessionSwitcher {
   #switchTo(
     name: string,
     fresh: SessionPosition,
-    { fallback, returnTo, saveAs, added }: SwitchOptions = {},
+    { fallback, returnTo, saveAs, extended, run }: SwitchOptions = {},
   ): Promise<SavedSession | null> {
     const { store, playhead, saver, world } = this.#deps;
     this.#deps.player.reset();
@@ -363,10 +405,9 @@ export class SessionSwitcher {
       this.load(next ?? { steps: [], place: fresh });
       if (returnTo !== undefined) this.#link = { ...this.#link, left: returnTo };
       if (next === null) world.resumeAt = null;
-      this.#restart(added?.[0]);
+      this.#restart(run);
       this.updateLinkBanner();
     };
-    const extended = added && ((next: SavedSession) => withAppendedRun(next, ...added));
     const exchanged = saver.exchange(name, fresh, { fallback, saveAs, extended, onExchanged });
     store.setState({ engine: 'starting' });
     return exchanged;

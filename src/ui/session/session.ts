@@ -116,6 +116,7 @@ export class Session {
       position: () => switcher.position(),
       hasPosition: () => world.isReady,
       isOffered: (preset) => isKnownWorld(preset, options.preset),
+      momentName: () => switcher.momentName,
       onOpened: (effect) =>
         restoreSession(
           {
@@ -152,7 +153,7 @@ export class Session {
       world,
       gate,
       applyLinkView: (view) => this.#applyLinkView(view),
-      switchBranch: (id) => this.switchBranch(id),
+      switchBranch: (id) => this.switchBranch(id, { keepsPosition: true }),
     });
     const recovery = new EngineRecovery({ ...core, world });
     const snapshots = new SnapshotRequests({ ...core, isReady: () => world.isReady });
@@ -326,7 +327,7 @@ export class Session {
     return this.#gate.run({ kind: 'open-session' }, () => this.#switcher.openShared(shared));
   }
 
-  /** Adds a moment as a branch with this name, or opens it like a link if it is from another world. */
+  /** Shows a moment on a branch with this name, or opens it like a link if it belongs to another session. */
   openAsBranch(moment: SharedMoment, name: string): Promise<void> {
     return this.whenCurrent({ kind: 'open-branch' }, () => this.#switcher.openAsBranch(moment, name));
   }
@@ -373,6 +374,7 @@ export class Session {
 
   leavePlace({ keepsInput }: { readonly keepsInput: boolean }): void {
     this.#gate.discardLoaders();
+    this.unsay('changes');
     if (keepsInput) return;
     const left = this.#place;
     this.#place = new AbortController();

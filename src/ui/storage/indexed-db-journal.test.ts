@@ -38,6 +38,7 @@ async function openPage(...lines: readonly string[]) {
     position: () => PLACE,
     hasPosition: () => true,
     isOffered: () => true,
+    momentName: () => 'moment',
     onOpened: () => undefined,
   });
   await saver.open();

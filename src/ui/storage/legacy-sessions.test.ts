@@ -27,7 +27,7 @@ const writeOf = (session: SavedSession, behind: number): PendingWrite => ({
 function open(stored: Partial<StoredSessions>): readonly string[] {
   const { current, aside } = mergeWithStorage(
     { current: null, aside: new Map(), taken: [], notes: [], ...stored },
-    { saved: sessionOf('0.3.0', 'standard', 0), known: 0, hasMet: false, aside: new Map() },
+    { saved: sessionOf('0.3.0', 'standard', 0), known: 0, hasMet: false, aside: new Map(), momentName: '' },
     () => true,
   );
   return [current, ...aside.values()].map(({ steps, place }) => `${place.preset}: ${steps.length}`);

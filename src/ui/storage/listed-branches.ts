@@ -1,4 +1,5 @@
 /** Decides which branches the branch menu lists: those that the user asked for. */
+import type { BranchInfo } from '../../protocol/update.ts';
 import { branchRegistryOf, type BranchSummary } from './branch-registry.ts';
 import type { SavedSession, SessionPosition } from './journal.ts';
 import { isSample } from './saved-clusters.ts';
@@ -52,4 +53,16 @@ export function listedBranchesOf(
     .filter((branch) => listed.has(startOf(branch, position)))
     .filter((branch) => branch === shown || !isUnused(branch, all, position))
     .map(({ id }) => id);
+}
+
+/** Marks the branches that are not listed, and numbers a listed one whose name an earlier one has. */
+export function asListed(branches: readonly BranchInfo[], listed: readonly string[]): readonly BranchInfo[] {
+  const taken = new Set<string>();
+  return branches.map((branch) => {
+    if (!listed.includes(branch.id)) return { ...branch, isUnlisted: true };
+    let { name } = branch;
+    for (let n = 2; taken.has(name); n += 1) name = `${branch.name} (${n})`;
+    taken.add(name);
+    return { ...branch, name };
+  });
 }

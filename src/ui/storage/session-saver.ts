@@ -19,6 +19,7 @@ interface SaverOptions {
   /** False while the world boots or is about to be replaced. The last known position is saved instead. */
   readonly hasPosition: () => boolean;
   readonly isOffered: (preset: string) => boolean;
+  readonly momentName: () => string;
   /** Storage has responded. Called while no step is waiting to be saved. */
   readonly onOpened: (effect: MergeEffect) => void;
 }
@@ -136,6 +137,7 @@ export class SessionSaver {
         known: Math.max(this.#sure, this.#given),
         hasMet: this.#hasMet,
         aside: this.#aside,
+        momentName: this.#options.momentName(),
       };
       const { arrival, current, aside } = mergeWithStorage(shelf, mine, isOffered);
       this.#adopt(shelf, current, aside);

@@ -35,3 +35,7 @@ function isEntry(value: unknown): value is StepLogEntry {
     value.step !== null
   );
 }
+
+/** The page may have added `missing` or `release` to one copy of an action. */
+export const comparable = (step: SessionStep | undefined): string =>
+  JSON.stringify(step, (key, value: unknown) => (key === 'missing' || key === 'release' ? undefined : value));

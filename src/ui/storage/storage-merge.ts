@@ -5,7 +5,9 @@ import { markEarlierSessions } from './earlier-sessions.ts';
 import type { PendingWrite, SessionPosition, SavedSession, StoredSessions } from './journal.ts';
 import { migrateLegacySessions } from './legacy-sessions.ts';
 import { type JoinedSessions, joinOnLastUsed, joinSessions, withOtherBranch } from './joined-sessions.ts';
+import { type SessionAtMoment, withMomentShown } from './moment-branch.ts';
 import { isReadOnlyVisit } from './read-only-visit.ts';
+import { comparable } from './step-log.ts';
 
 /** What a page has when the storage answers. */
 export interface LocalSessions {
@@ -16,6 +18,8 @@ export interface LocalSessions {
   readonly hasMet: boolean;
   /** Sessions that were set aside meanwhile. */
   readonly aside: ReadonlyMap<string, SavedSession>;
+  /** The name of the branch that a link gets if the user has changed its moment before. */
+  readonly momentName: string;
 }
 
 /** What the answer of the storage means for the page. */
@@ -24,6 +28,8 @@ export type MergeEffect =
   | { readonly kind: 'same' }
   /** Nothing was done here: the kept session takes the page's place. */
   | { readonly kind: 'appears'; readonly saved: SavedSession }
+  /** The page shows a link that was opened before. Its moment stays on screen, now in the saved session. */
+  | ({ readonly kind: 'reopened' } & SessionAtMoment)
   /** Something was done here: it lies behind the kept session now, on a branch of its own. */
   | { readonly kind: 'joined'; readonly joined: JoinedSessions }
   /** The kept session belongs to another world, or waits while a shared moment is looked at; `name` is where it was set aside. */
@@ -85,6 +91,11 @@ function withoutNamesake(stored: StoredSessions): StoredSessions {
 /** The kept session is of the page's own world. */
 function mergeOwnSession(found: SavedSession, mine: LocalSessions): Pick<MergeResult, 'arrival' | 'current'> {
   const { saved } = mine;
+  const isLinkOnly = saved.place.guest !== undefined && !mine.hasMet && saved.steps.length === mine.known;
+  if (isLinkOnly && !hasSameWork(found, saved)) {
+    const shown = withMomentShown(found, saved, mine.momentName);
+    return { arrival: { kind: 'reopened', ...shown }, current: shown.saved };
+  }
   const isKnown = startsWith(found.steps, saved.steps.slice(0, mine.known));
   const known = isKnown ? mine.known : 0;
   const done = saved.steps.slice(known);
@@ -102,6 +113,12 @@ function mergeOwnSession(found: SavedSession, mine: LocalSessions): Pick<MergeRe
     return { arrival: { kind: 'appears', saved: found }, current: found };
   const joined = joinSessions(found, saved);
   return { arrival: { kind: 'joined', joined }, current: withOtherBranch(joined.saved, joined.left) };
+}
+
+function hasSameWork(one: SavedSession, other: SavedSession): boolean {
+  const marksOf = ({ place }: SavedSession) => JSON.stringify([place.bookmarks, place.arrangement?.moves]);
+  const isAsLong = one.steps.length === other.steps.length;
+  return isAsLong && startsWith(one.steps, other.steps) && marksOf(one) === marksOf(other);
 }
 
 /** The shelf with what a closed page had noted. */
@@ -143,10 +160,6 @@ function both(found: SavedSession | undefined, later: SavedSession): SavedSessio
   if (found === undefined || startsWith(later.steps, found.steps)) return later;
   return startsWith(found.steps, later.steps) ? found : joinOnLastUsed(found, later);
 }
-
-/** The page may have added `missing` or `release` to one copy of an action. */
-const comparable = (step: SessionStep | undefined): string =>
-  JSON.stringify(step, (key, value: unknown) => (key === 'missing' || key === 'release' ? undefined : value));
 
 function startsWith(steps: readonly SessionStep[], first: readonly SessionStep[]): boolean {
   return (
