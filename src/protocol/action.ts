@@ -64,6 +64,8 @@ type PlainAction =
       readonly omitted?: Readonly<Record<string, number>>;
       /** For `upload`: those `files` that are scripts. */
       readonly executables?: readonly string[];
+      /** For `upload`: the user wrote these `files` in the page. Otherwise they come from the user's computer. */
+      readonly isTyped?: true;
       /** The line was typed on the page, so `vi` can wait for `editor` actions. */
       readonly hasEditor?: true;
       /** The line may wait for `download` actions. The page downloads only for a key that it has just made up. */

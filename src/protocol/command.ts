@@ -7,6 +7,7 @@ import type { FaultTestRequest } from './addons/fault-test.ts';
 import type { AddOnQuery } from './addons/queries.ts';
 import type { ComparisonQuery } from './addons/scheduler-plugins.ts';
 import type { PreviewRequest } from './preview.ts';
+import type { SurveyRequest } from './run-survey.ts';
 import type { WhatIfRequest } from './what-if.ts';
 
 /** Names a session's snapshot: stored checkpoints that save a reload from replaying the whole run. */
@@ -121,6 +122,8 @@ export type Command =
   | { readonly kind: 'compare-plugin'; readonly id: number; readonly question: ComparisonQuery }
   /** Evaluates a lab's checks on hidden branches; answers `lab-checked`. */
   | ({ readonly kind: 'check-lab'; readonly id: number } & CheckRequest)
+  /** Replays a run for an export. It needs no `start`, and leaves no state; answers `survey`. */
+  | ({ readonly kind: 'survey'; readonly id: number } & SurveyRequest)
   /** Runs an experiment on a new cluster. It needs no `start`; answers `experiment`. */
   | { readonly kind: 'experiment'; readonly id: number; readonly experiment: Experiment }
   /** Tests the user's controller with one seed of one fault, on a hidden branch; answers `fault-test`. */

@@ -13,6 +13,7 @@ import type { Samples } from './experiment.ts';
 import type { CheckResult } from './lab.ts';
 import type { RequestFacts } from './request-facts.ts';
 import type { ActionOutcome } from './preview.ts';
+import type { RunSurvey } from './run-survey.ts';
 import type { Text } from './text.ts';
 import type { TraceEvent } from './trace.ts';
 
@@ -230,6 +231,7 @@ export type Update =
   | { readonly kind: 'fix-trial'; readonly id: number; readonly result: FixTrialResult | null }
   | { readonly kind: 'what-if'; readonly id: number; readonly decision: Decision | null }
   | { readonly kind: 'plugin-comparison'; readonly id: number; readonly answer: Comparison | null }
+  | { readonly kind: 'survey'; readonly id: number; readonly survey: RunSurvey }
   | { readonly kind: 'experiment'; readonly id: number; readonly samples: Samples }
   | {
       readonly kind: 'lab-checked';

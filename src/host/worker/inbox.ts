@@ -65,7 +65,8 @@ export class Inbox {
   private codeFor(command: Command): Promise<void> | undefined {
     if (command.kind === 'run') return undefined;
     if (command.kind === 'experiment') return this.load(command.experiment.preset, 'soon');
-    if (command.kind === 'check-lab' && command.record) return this.load(command.record.preset, 'soon');
+    if ((command.kind === 'check-lab' || command.kind === 'survey') && command.record)
+      return this.load(command.record.preset, 'soon');
     if (command.kind !== 'start') return this.preset === '' ? undefined : this.load(this.preset, 'soon');
     this.preset = command.record.preset;
     return this.load(this.preset, stepsOf(command.record).length === 0 ? 'first' : 'soon');

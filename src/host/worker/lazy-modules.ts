@@ -10,7 +10,11 @@ const HOST_MODULES: Readonly<Record<'soon' | 'if used', readonly Loader[]>> = {
     () => import('../experiment/experiment.ts'),
     () => import('../preview/preview.ts'),
   ],
-  'if used': [() => import('../fault-test/fault-test.ts'), () => import('../fix-trial/fix-trial.ts')],
+  'if used': [
+    () => import('../fault-test/fault-test.ts'),
+    () => import('../fix-trial/fix-trial.ts'),
+    () => import('../survey/survey.ts'),
+  ],
 };
 
 const loaded = new Set<Loader>();

@@ -27,6 +27,7 @@ import { testUnderFault } from '../fault-test/fault-test.ts';
 import { fixTrial } from '../fix-trial/fix-trial.ts';
 import { checkLab } from '../grader/grader.ts';
 import { previewAction } from '../preview/preview.ts';
+import { surveyRun } from '../survey/survey.ts';
 import { externalResponsesIn } from './external-bridge.ts';
 import { unsampledSpanOf } from './unsampled-span.ts';
 import {
@@ -113,7 +114,7 @@ export class SessionHost {
     if (command.kind !== 'run')
       this.progress.begin(
         command.kind === 'start' ? lastInstantOf(command) : 0,
-        !['fault-test', 'preview', 'try-fix'].includes(command.kind),
+        !['fault-test', 'preview', 'survey', 'try-fix'].includes(command.kind),
       );
     try {
       this.carryOut(command);
@@ -148,6 +149,10 @@ export class SessionHost {
         return this.tellAgain(command.id);
       case 'check-lab':
         return this.checkLab(command);
+      case 'survey': {
+        const survey = surveyRun(this.newBranches(command.record), command);
+        return this.post({ kind: 'survey', id: command.id, survey });
+      }
       case 'act':
       case 'begin':
       case 'fork':
@@ -173,6 +178,7 @@ export class SessionHost {
           | 'compare'
           | 'tell-again'
           | 'check-lab'
+          | 'survey'
           | 'experiment'
           | SessionStep['kind'];
       }

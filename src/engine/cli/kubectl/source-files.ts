@@ -2,6 +2,7 @@
 import { isExtensionName } from '../../../protocol/addons/extensions.ts';
 import { HOME, type SourceFile } from '../../../protocol/terminal.ts';
 import { orUndefined } from '../../os/files/open.ts';
+import { unobserved } from '../../os/files/read-observer.ts';
 import { readOnlyView } from '../../os/machine-disk.ts';
 import type { Disk } from './terminal/state.ts';
 
@@ -12,7 +13,7 @@ function sourceFileAt(disk: Disk, path: string): SourceFile | undefined {
   const name = path.slice(`${HOME}/`.length, -'.js'.length);
   if (path !== `${HOME}/${name}.js` || !isExtensionName(name)) return undefined;
   const files = readOnlyView(disk);
-  const text = orUndefined(() => files.read(path));
+  const text = unobserved(() => orUndefined(() => files.read(path)));
   if (text === undefined) return undefined;
   const modifiedAtEpochSeconds = files.stat(path)?.modifiedAtEpochSeconds ?? 0;
   return { name, text, modifiedAtEpochSeconds, isSupplied: disk.supplied.get(path) === text };

@@ -11,6 +11,7 @@ import {
   ROOT,
 } from './file-system.ts';
 import { isWithin, parentOf, prefixOf } from './paths.ts';
+import { noteRead } from './read-observer.ts';
 import { drop, type FileStore, isReadOnly, leadsToMount, lookUp, namesIn, put } from './store.ts';
 import { byteLengthOf, sizeOf } from './tree.ts';
 
@@ -85,6 +86,7 @@ class OpenFileSystem implements FileSystem {
     const { text, holeInBytes = 0 } = inode;
     if (text.length + holeInBytes > LIMITS.fileSizeInBytes && holeInBytes > 0)
       throw new FileError('EFBIG', describeLimit(LIMITS.fileSizeInBytes, 'bytes per file'));
+    noteRead(path, text);
     return text + '\0'.repeat(holeInBytes);
   }
 
@@ -93,16 +95,18 @@ class OpenFileSystem implements FileSystem {
   }
 
   append(path: string, added: string): void {
-    this.change(path, ({ text, holeInBytes = 0 }) =>
-      holeInBytes > LIMITS.fileSizeInBytes
+    this.change(path, ({ text, holeInBytes = 0 }) => {
+      noteRead(path, text);
+      return holeInBytes > LIMITS.fileSizeInBytes
         ? [text, holeInBytes + byteLengthOf(added)]
-        : [text + '\0'.repeat(holeInBytes) + added, 0],
-    );
+        : [text + '\0'.repeat(holeInBytes) + added, 0];
+    });
   }
 
   allocate(path: string, sizeInBytes: number): void {
     if (!Number.isSafeInteger(sizeInBytes) || sizeInBytes < 0) throw new FileError('EINVAL');
     this.change(path, ({ text }) => {
+      if (sizeInBytes > 0) noteRead(path, text);
       let [kept, bytes] = ['', 0];
       for (const character of text) {
         if (bytes + byteLengthOf(character) > sizeInBytes) break;

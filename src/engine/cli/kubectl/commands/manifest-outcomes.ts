@@ -1,6 +1,7 @@
 /** Reports what became of each file and object of a command to the terminal, which remembers it. */
 import type { Status } from '../../../../kube/api/status.ts';
 import { findResource } from '../../../../kube/kinds/kinds.ts';
+import { unobserved } from '../../../os/files/read-observer.ts';
 import { namespaceOf, type CommandLine, valueOfFlag } from '../command-line.ts';
 import { readLocalFile } from '../local-files.ts';
 import { dryRunOf } from '../output.ts';
@@ -44,7 +45,11 @@ function rejectionOf(rejection: Rejection, namespace: string, shell: Shell): Ref
     return {
       reason,
       error,
-      objects: unreadObjectsIn(filesBelow(source, shell, true).map(textOf), namespace, shell),
+      objects: unreadObjectsIn(
+        unobserved(() => filesBelow(source, shell, true).map(textOf)),
+        namespace,
+        shell,
+      ),
     };
   const text = textOf(source);
   const { line } = rejection;

@@ -9,6 +9,7 @@ import { apiVersionOf, isObject, type KubeObject } from '../../../../kube/json/v
 import { withoutLogin } from '../../../../protocol/local-fact.ts';
 import { isOn, listOfFlag, namedNamespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { absolute } from '../../../os/files/paths.ts';
+import { unobserved } from '../../../os/files/read-observer.ts';
 import { isOmittedFile, listLocalFiles, readLocalFile } from '../local-files.ts';
 import { collecting, missingFile, raise, type Raised } from '../results.ts';
 import { servedKind } from '../served-kinds.ts';
@@ -86,7 +87,7 @@ function missing(name: string, shell: Shell): string {
   if (name === '-')
     return 'kube-orrery: there is no standard input to read: put a command and | in front of kubectl';
   if (isOmittedFile(shell, name))
-    return `kube-orrery: ${name} was uploaded without its contents, because it is binary or too large`;
+    return `kube-orrery: ${name} was uploaded without its contents, because it is binary, too large or was not shared`;
   return listLocalFiles(shell, name, false) !== undefined
     ? `error: error reading [${name}]: recognized file extensions are [${EXTENSIONS.join(' ')}]`
     : missingFile(name, `error: the path "${name}" does not exist`);
@@ -201,7 +202,10 @@ const built = new WeakMap<Shell['files'], Map<string, ReturnType<typeof buildKus
 
 function buildFromDisk(folder: string, shell: Shell): ReturnType<typeof buildKustomization> {
   const paths = listLocalFiles(shell, '/', true) ?? [];
-  const files = Object.fromEntries(paths.map((path) => [path, readLocalFile(shell, path) ?? '']));
+  // The build reports the files that it uses.
+  const files = unobserved(() =>
+    Object.fromEntries(paths.map((path) => [path, readLocalFile(shell, path) ?? ''])),
+  );
   const root = absolute(folder, shell.cwd);
   const result = buildKustomization(files, root, shell);
   // The builder names paths without their leading slash.

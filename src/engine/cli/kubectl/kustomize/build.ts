@@ -5,6 +5,7 @@
 import { lookupTable } from '../../../../base/lookup.ts';
 import { parseManifest, parseManifestValue } from '../../../../kube/manifest/manifest.ts';
 import { isObject, type JsonObject } from '../../../../kube/json/value.ts';
+import { noteRead } from '../../../os/files/read-observer.ts';
 import { generateResource, type GeneratorArgs, type GeneratorOptions, nameSuffixHash } from './generators.ts';
 import { type Patch, patched } from './patches.ts';
 import { withFixedReferences } from './references.ts';
@@ -138,8 +139,15 @@ class Build {
     return inLegacyOrder(fixed.filter((resource) => !isLocal(resource))).map(({ object }) => object);
   }
 
+  private read(folder: string, name: string): string | undefined {
+    const path = pathFrom(folder, name);
+    const text = this.files.get(path);
+    if (text !== undefined) noteRead(`/${path}`, text);
+    return text;
+  }
+
   private fileIn(folder: string, path: string): string {
-    const text = this.files.get(pathFrom(folder, path));
+    const text = this.read(folder, path);
     if (text === undefined) throw new KustomizeError(`${this.notThere(folder, path)}`);
     return text;
   }
@@ -211,7 +219,7 @@ class Build {
       throw new KustomizeError(
         `kube-orrery: ${path} cannot be fetched: the simulated kubectl has no network`,
       );
-    const text = this.files.get(pathFrom(folder, path));
+    const text = this.read(folder, path);
     const news = text === undefined ? this.fromFolder(folder, path) : this.fromText(text, path);
     const seen = new Set(all.map((resource) => idText(resource)));
     for (const resource of news) {
@@ -273,7 +281,7 @@ class Build {
   private transformed(from: readonly Resource[], folder: string, k: Kustomization): readonly Resource[] {
     let all = from;
     for (const entry of k.patchesStrategicMerge ?? [])
-      all = patched(all, this.files.get(pathFrom(folder, entry)) ?? entry, undefined);
+      all = patched(all, this.read(folder, entry) ?? entry, undefined);
     for (const patch of k.patches ?? []) all = this.afterPatch(all, folder, patch);
     all = applyMetadataTransforms(all, k);
     for (const patch of k.patchesJson6902 ?? []) all = this.afterPatch(all, folder, patch);

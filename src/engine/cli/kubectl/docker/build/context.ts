@@ -4,6 +4,7 @@ import { tryPattern } from '../../../../../base/pattern/pattern.ts';
 import type { FileSystem } from '../../../../os/files/file-system.ts';
 import { orUndefined } from '../../../../os/files/open.ts';
 import { absolute, prefixOf } from '../../../../os/files/paths.ts';
+import { unobserved } from '../../../../os/files/read-observer.ts';
 import { directory, file, symlink } from '../../../../os/files/tree.ts';
 import type { Inode } from '../../../../wires/files.ts';
 import { linesOf } from '../dockerfile/lines.ts';
@@ -54,7 +55,8 @@ function inodeAt(disk: FileSystem, path: string): Inode | undefined {
   if (info?.type === 'directory')
     return { ...directory(info.mode), ...(info.isPartial && { isPartial: true }) };
   if (info?.type !== 'file') return undefined;
-  const text = orUndefined(() => disk.read(path));
+  // A file counts as read only when it is copied.
+  const text = unobserved(() => orUndefined(() => disk.read(path)));
   return text === undefined
     ? { ...file('', info.mode), holeInBytes: info.sizeInBytes, isPartial: true }
     : file(text, info.mode);

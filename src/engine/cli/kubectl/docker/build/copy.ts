@@ -1,5 +1,6 @@
 /** COPY and ADD. */
 import { isWithin, parentOf, prefixOf, absolute } from '../../../../os/files/paths.ts';
+import { noteRead } from '../../../../os/files/read-observer.ts';
 import { directory, file, sizeOf } from '../../../../os/files/tree.ts';
 import type { Inode } from '../../../../wires/files.ts';
 import { type Instruction, operandsOf } from '../dockerfile/parse.ts';
@@ -126,6 +127,7 @@ function place(
         ]
       : [[targetOf(stage, source, typed), inode] as const];
   for (const [path, entry] of written) {
+    noteRead(path, entry.text);
     stage.files.set(path, { ...entry, ...attributes });
     stage.unknownPaths.delete(path);
   }
