@@ -1,5 +1,7 @@
 /** The rules for who may import what. Run: `npm run architecture`; `npm run check` includes it. */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { exportBypasses } from './export-rule.ts';
 import { cyclesIn, type ImportGraph, readImportGraph } from './import-graph.ts';
 import { isTestCode, testOnlyFiles } from './test-only-files.ts';
 
@@ -196,15 +198,11 @@ export function violationsIn(graph: ImportGraph): readonly string[] {
 }
 
 if (process.argv[1] === import.meta.filename) {
-  const graph = readImportGraph(join(import.meta.dirname, '../..'), [
-    'src',
-    'scripts',
-    'tests',
-    'e2e',
-    'bench',
-  ]);
+  const root = join(import.meta.dirname, '../..');
+  const graph = readImportGraph(root, ['src', 'scripts', 'tests', 'e2e', 'bench']);
   const violations = [
     ...violationsIn(graph),
+    ...exportBypasses(graph, (path) => readFileSync(join(root, path), 'utf8')),
     ...testOnlyFiles(graph).map(
       (path) => `no product code imports ${path}: delete it or move it to testing/`,
     ),

@@ -15,8 +15,8 @@ function hasWorkToLose(state: SessionState): boolean {
 export function PlaygroundStorageNotice() {
   const session = useSession();
   const save = async () => {
-    const { saveMomentFile } = await import('./share/save-moment-file.ts');
-    await saveMomentFile(session);
+    const { savePrivateCopy } = await import('./share/save-private-copy.ts');
+    await savePrivateCopy(session);
   };
   return useSessionState(hasWorkToLose) && <StorageNotice work="playground" onSave={() => void save()} />;
 }

@@ -110,7 +110,7 @@ test('a lab-run file keeps the time at which each task was submitted', async () 
   const page = await start();
   await submit(page, 'Next task');
   await waitForLab(page);
-  await choose(page, 'Save as file');
+  await choose(page, 'Save a private copy');
   const other = await openPage('/?mode=labs');
   other.profile.clock.jump(3 * HOUR_IN_MS);
   await other.drop(new File(page.downloads, 'quiz.lab-run.json'));

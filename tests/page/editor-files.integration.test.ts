@@ -228,7 +228,7 @@ test('an object from kubectl edit is applied from /tmp, and a figure link gets i
     nowUs(page),
   );
   expect(run?.commands.at(-1)).toBe('kubectl apply -f configmaps-words.yaml');
-  expect(run?.files['configmaps-words.yaml']).toContain('a: bye');
+  expect(Object.fromEntries(run?.files ?? [])['configmaps-words.yaml']).toContain('a: bye');
 });
 
 test('in a lab, leaving the Editor saves the typing for the checks', async () => {

@@ -18,9 +18,9 @@ async function openExport(page: TestPage): Promise<void> {
   await whenDrawn(page);
 }
 
-async function copied(page: TestPage, button = 'Copy Markdown'): Promise<string> {
+async function copied(page: TestPage): Promise<string> {
   await whenDrawn(page);
-  await dialogOf(page).getByRole('button', { name: button }).click();
+  await dialogOf(page).getByRole('button', { name: 'Copy Markdown' }).click();
   return page.profile.clipboard.readText();
 }
 
@@ -65,7 +65,7 @@ test('a replay is exported as its step, its Outcome, an animation and a sequence
   expect(outcome).not.toContain('prefers-color-scheme');
 });
 
-test('Live offers the latest command, with a warning only for a link that has a Secret', async () => {
+test('Live offers the latest command, and draws it with placeholders if it has a credential', async () => {
   const page = await openPage('/?mode=playground');
   await expectPlace(page, 'playground');
   await openExport(page);
@@ -82,11 +82,18 @@ test('Live offers the latest command, with a warning only for a link that has a 
   await expect(dialogOf(page)).toContainText('works only on this computer');
   await page.keyboard.press('Escape');
 
-  await runAndAdvance(page, 'kubectl create secret generic db --from-literal=password=example', 2_000_000);
+  await runAndAdvance(page, 'kubectl create secret generic db --from-literal=password=hunter2', 2_000_000);
   await openExport(page);
-  await expect(dialogOf(page).getByRole('alert')).toContainText('The link contains a Secret.');
+  expect(await savedSvg(page)).toContain('password=redacted-1');
+  expect(await copied(page)).toContain('password=redacted-1');
+  await dialogOf(page).getByText('Credentials: 1 replaced, 0 included').click();
+  await dialogOf(page)
+    .getByRole('checkbox', { name: /secret\/db/ })
+    .click();
+  expect(await savedSvg(page)).toContain('password=hunter2');
+  expect(await copied(page)).toContain('password=hunter2');
   await radio(page, /^This view/).click();
-  expect(await copied(page, 'Copy anyway')).toContain('#v1.');
+  expect(await copied(page)).toContain('#v1.');
 });
 
 test('a read keeps the share link if a link would find the cluster in another state', async () => {

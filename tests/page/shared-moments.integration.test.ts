@@ -88,13 +88,3 @@ test('a truncated link is reported with its readable part, and the session is un
   expect(actionCount(page)).toBe(1);
   await shareLink(page);
 });
-
-test('Share warns of a Secret in the link', async () => {
-  const page = await openPaused();
-  await shareLink(page);
-  await expect(page.getByRole('dialog')).not.toContainText('contains a Secret');
-  await page.keyboard.press('Escape');
-  await runCommand(page, 'kubectl create secret generic db --from-literal=password=example');
-  await shareLink(page);
-  await expect(page.getByRole('dialog')).toContainText('contains a Secret');
-});

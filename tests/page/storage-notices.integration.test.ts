@@ -18,7 +18,9 @@ async function createConfigMaps(page: TestPage, ...names: readonly string[]): Pr
 }
 
 async function saveFromNotice(page: TestPage): Promise<File> {
-  await noticeOf(page).getByRole('button', { name: 'Save as file' }).click();
+  await noticeOf(page)
+    .getByRole('button', { name: /^Save / })
+    .click();
   await page.eventually(() => page.downloads).toHaveLength(1);
   return new File(page.downloads, 'renamed.json');
 }
@@ -83,8 +85,10 @@ test('an exam continues from its file in another browser, and an old file replac
   await expect(terminalOf(other)).toContainText('configmap/later created');
 
   await buttonOf(other, 'More actions').click();
-  await other.getByRole('menuitem', { name: 'Save as file' }).click();
-  await other.eventually(() => other.downloads.map(({ name }) => name)).toEqual(['quiz.lab-run.json']);
+  await other.getByRole('menuitem', { name: 'Save a private copy' }).click();
+  await other
+    .eventually(() => other.downloads.map(({ name }) => name))
+    .toEqual(['quiz.private.lab-run.json']);
   const termsOf = async (one: File | undefined) => ({
     ...(JSON.parse((await one?.text()) ?? '') as object),
     tasks: [],

@@ -2,9 +2,10 @@
 import { sep } from 'node:path';
 import { forbidSandbox } from '../../../src/host/worker/forbid-sandbox.ts';
 import { SessionHost } from '../../../src/host/worker/session-host.ts';
+import type { JournalEntry } from '../../../src/protocol/action.ts';
 import { animatedSvg } from '../../../src/ui/figure/animated-svg.ts';
 import { type Figure, figureStepsOf } from '../../../src/ui/figure/figure.ts';
-import { openHeadlessRun } from '../../../src/ui/figure/headless-run.ts';
+import { type HeadlessRun, openHeadlessRun } from '../../../src/ui/figure/headless-run.ts';
 import { altTextOf, imageMarkdown, mermaidMarkdown } from '../../../src/ui/figure/markdown.ts';
 import { mermaidOf } from '../../../src/ui/figure/mermaid.ts';
 import { plainText } from '../../../src/ui/figure/plain-text.ts';
@@ -17,7 +18,7 @@ import { loadDiagnosis } from '../../../src/ui/narration/diagnosis-at.ts';
 import type { StoryStep } from '../../../src/ui/narration/story-step.ts';
 import { actionStory } from '../../../src/ui/replay/action-story.ts';
 import { readCommand } from '../../../src/ui/replay/command/exchanges.ts';
-import { holdsSecret } from '../../../src/ui/storage/link/run-link.ts';
+import { exportFigure } from './export-figure.ts';
 import { InputError } from './failure.ts';
 import type { FigureRequest } from './request.ts';
 
@@ -34,35 +35,34 @@ function indexOf(step: number | undefined, { steps }: Figure): number | undefine
   throw new InputError(`There is no step ${step}. The steps are:${list}`);
 }
 
-function warningsOf({ run, link }: FigureRequest, story: readonly StoryStep[]): readonly string[] {
-  const exposed = link === undefined ? 'the figure' : 'the figure and its link';
-  return [
-    // The author may have forgotten a file or a setup command.
-    ...(story.at(-1)?.ending === 'refused' ? ['The last command fails, and the figure shows that.'] : []),
-    ...(holdsSecret(run)
-      ? [`The commands or files contain a Secret. Its values may be readable in ${exposed}.`]
-      : []),
-  ];
-}
+/** The author may have forgotten a file or a setup command. */
+const warningsOf = (story: readonly StoryStep[]): readonly string[] =>
+  story.at(-1)?.ending === 'refused' ? ['The last command fails, and the figure shows that.'] : [];
 
-function playWithoutSandbox(...args: Parameters<typeof playRun>): ReturnType<typeof playRun> {
+function playWithoutSandbox(cluster: HeadlessRun, request: FigureRequest) {
+  const journal: JournalEntry[] = [];
+  const act: HeadlessRun['act'] = (action, atUs = cluster.trace.frontierUs) => {
+    journal.push({ atUs, action });
+    cluster.act(action, atUs);
+  };
   const allow = forbidSandbox();
   try {
-    return playRun(...args);
+    const action = playRun({ ...cluster, act }, request.run);
+    return { action, link: exportFigure(request, journal, cluster.trace.frontierUs) };
   } finally {
     allow();
   }
 }
 
 export async function drawFigure(request: FigureRequest): Promise<DrawnFigure> {
-  const { run, format, out = '', link } = request;
+  const { run, format, out = '' } = request;
   const { locale = 'en' } = run;
   await Promise.all([loadCatalog(locale), loadDiagnosis()]);
   const t = translatorFor(locale);
   const cluster = openHeadlessRun((post) => new SessionHost(post), run.preset, run.seed);
-  const action = playWithoutSandbox(cluster, run);
+  const { action, link } = playWithoutSandbox(cluster, request);
   const story = actionStory(cluster.trace, action, t);
-  const warnings = warningsOf(request, story);
+  const warnings = warningsOf(story);
   if (format === 'mermaid') {
     const content = mermaidOf(sequenceOf(cluster.trace, action, story, t));
     return { content, markdown: mermaidMarkdown(content, link, t), warnings };

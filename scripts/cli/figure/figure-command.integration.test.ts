@@ -121,15 +121,44 @@ describe('commands', () => {
     ]);
   });
 
-  test('with a Secret get a warning', async () => {
-    const { stdout, stderr } = await folderWith().run(
+  test('with a credential are refused until the flag names it', async () => {
+    const { run, list } = folderWith({
+      '../.gitignore': 'local.yaml\n',
+      'local.yaml': `# mine\n${NAMESPACE}`,
+    });
+    const commands = ['kubectl apply -f local.yaml', 'kubectl create secret generic db --from-literal=a=b'];
+    const args = [...SMALL, '--file=.', ...commands];
+    expect([await run(...args), list()]).toEqual([
+      {
+        status: 2,
+        stdout: '',
+        stderr: expect.stringMatching(/--allow-credential local\.yaml --allow-credential secret\/db$/),
+      },
+      ['local.yaml'],
+    ]);
+    const allowed = await run(...args, '--allow-credential=local.yaml', '--allow-credential=secret/db');
+    expect([allowed.status, allowed.stdout]).toEqual([0, expect.stringContaining('--from-literal=a=b')]);
+  });
+
+  test('need no flag for a Secret that their document shows anyway', async () => {
+    const { run } = folderWith({
+      'a.md': block('', 'kubectl create secret generic db --from-literal=a=hunter2'),
+    });
+    expect((await run(...SMALL, 'a.md')).status).toBe(0);
+  });
+
+  test('get a link with the files that they read or that were named, and the sizes of the others', async () => {
+    const files = { 'k8s/ns.yaml': NAMESPACE, 'k8s/tls.key': 'private', 'start.txt': 'hello' };
+    const { stdout } = await folderWith(files).run(
       ...SMALL,
-      '--format=mermaid',
-      'kubectl create secret generic db --from-literal=a=b',
+      '--file=k8s',
+      '--file=start.txt',
+      'kubectl apply -f k8s',
     );
-    expect([stdout, stderr]).toEqual([
-      expect.stringContaining('create Secret db'),
-      expect.stringContaining('contain a Secret'),
+    const link = await parseRunLink(/#run=[^)]*/.exec(stdout)?.[0] ?? '');
+    expect([Object.keys(link?.files ?? {}), link?.omitted]).toEqual([
+      ['k8s/ns.yaml', 'start.txt'],
+      { 'k8s/tls.key': 7 },
     ]);
   });
 

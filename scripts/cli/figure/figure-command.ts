@@ -19,7 +19,10 @@ async function drawCommands({ values, positionals }: Line, cwd: string, output: 
   if (values.check) throw new InputError('--check takes Markdown files, not commands.');
   if (positionals.length === 0 || (positionals.length > 1 && /^(?:kubectl|helm)$/.test(positionals[0] ?? '')))
     throw new InputError("Give each command in quotes, as in: kube-orrery figure 'kubectl get pods'");
-  const request = requestOf(values, positionals, readFiles(cwd, values.file ?? []));
+  const request = requestOf(values, positionals, readFiles(cwd, values.file ?? []), {
+    allowed: values['allow-credential'] ?? [],
+    published: [],
+  });
   const path = request.out === undefined ? undefined : resolve(cwd, request.out);
   const expected = path === undefined ? null : currentBytes(path);
   if (path !== undefined && values.out === undefined) checkReplaceable(path, expected);
@@ -36,7 +39,13 @@ async function updateDocuments({ values, positionals }: Line, cwd: string, outpu
   const flag = OWN_FLAGS.find((name) => values[name] !== undefined);
   if (flag !== undefined)
     throw new InputError(`For a Markdown file, write ${flag}=… in the block instead of --${flag}.`);
-  const settings = { defaults: values, isCheck: values.check, output, owners: new Map() };
+  const settings = {
+    defaults: values,
+    allowed: values['allow-credential'] ?? [],
+    isCheck: values.check,
+    output,
+    owners: new Map(),
+  };
   let status = 0;
   for (const name of positionals) status = Math.max(status, await updateDocument(name, cwd, settings));
   return status;

@@ -1,11 +1,12 @@
 /** The files that a figure reads and writes on the user's disk. */
-import { existsSync, lstatSync, mkdirSync, readdirSync, realpathSync, statSync } from 'node:fs';
-import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { basename, dirname, isAbsolute, join, parse, relative, resolve, sep } from 'node:path';
 import { LIMITS } from '../../../src/base/limits.ts';
 import { readTextFile } from '../../../src/host/node/text-file.ts';
 import { type FileWrite, targetOf, writeFiles } from '../../../src/host/node/write-files.ts';
 import { SVG_START } from '../../../src/ui/figure/svg-document.ts';
 import type { RunParameters } from '../../../src/ui/storage/link/run-link.ts';
+import { ignoreRulesOf } from '../../../src/ui/storage/privacy/private-files.ts';
 import { InputError } from './failure.ts';
 
 function isWithin(folder: string, path: string): boolean {
@@ -48,9 +49,35 @@ function textOf(path: string, name: string): string {
   }
 }
 
+export interface GivenFiles {
+  readonly files: RunParameters['files'];
+  /** The files that were named one by one. A link has them even if no command reads them. */
+  readonly named: readonly string[];
+  /** The files that a `.gitignore` excludes. */
+  readonly ignored: readonly string[];
+}
+
+/** The folders whose `.gitignore` applies to a path, up to the top of its repository. */
+function foldersAbove(path: string): readonly string[] {
+  const folder = dirname(path);
+  return folder === dirname(folder) || existsSync(join(folder, '.git'))
+    ? [folder]
+    : [folder, ...foldersAbove(folder)];
+}
+
+function ignoredAmong(paths: readonly string[]): ReadonlySet<string> {
+  const fromRoot = (path: string) => relative(parse(path).root, path).replaceAll(sep, '/');
+  const gitignores = [...new Set(paths.flatMap(foldersAbove))]
+    .map((folder) => join(folder, '.gitignore'))
+    .filter((path) => existsSync(path))
+    .map((path) => ({ path: fromRoot(path), text: readFileSync(path, 'utf8') }));
+  const isIgnored = ignoreRulesOf(gitignores);
+  return new Set(paths.filter((path) => isIgnored(fromRoot(path))));
+}
+
 /** The commands find a file by its path from `folder`. One from elsewhere has only its own name. */
-export function readFiles(folder: string, paths: readonly string[]): RunParameters['files'] {
-  return paths.flatMap((given) => {
+export function readFiles(folder: string, paths: readonly string[]): GivenFiles {
+  const found = paths.flatMap((given) => {
     const path = resolve(folder, given);
     if (!existsSync(path)) throw new InputError(`There is no file "${given}".`);
     const all = statSync(path).isDirectory() ? pathsIn(path) : [path];
@@ -59,9 +86,15 @@ export function readFiles(folder: string, paths: readonly string[]): RunParamete
     const base = isWithin(folder, path) ? folder : dirname(path);
     return all.map((one) => {
       const name = relative(base, one).replaceAll(sep, '/');
-      return [name, textOf(one, name)] as const;
+      return { name, path: one, text: textOf(one, name), isNamed: one === path };
     });
   });
+  const ignored = ignoredAmong(found.map(({ path }) => path));
+  return {
+    files: found.map(({ name, text }) => [name, text]),
+    named: found.flatMap(({ name, isNamed }) => (isNamed ? name : [])),
+    ignored: found.flatMap(({ name, path }) => (ignored.has(path) ? name : [])),
+  };
 }
 
 /** Git may have changed the line endings of a figure. */

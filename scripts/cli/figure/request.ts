@@ -3,13 +3,14 @@ import { figureFileName } from '../../../src/ui/figure/markdown.ts';
 import { type Look, THEMES } from '../../../src/ui/figure/svg-document.ts';
 import { translatorFor } from '../../../src/ui/kit/i18n.ts';
 import {
-  formatRunLink,
+  checkCommandCount,
   readRunParameters,
   type RunLink,
   type RunParameters,
 } from '../../../src/ui/storage/link/run-link.ts';
 import { UnreadableLinkError } from '../../../src/ui/storage/link/unreadable-link-error.ts';
 import { InputError } from './failure.ts';
+import type { GivenFiles } from './files.ts';
 
 const FORMATS = ['path', 'step', 'animation', 'mermaid'] as const;
 
@@ -17,12 +18,17 @@ export const OPTION_NAMES = ['out', 'format', 'step', 'preset', 'seed', 'theme',
 
 export type Options = { readonly [Name in (typeof OPTION_NAMES)[number]]?: string | undefined };
 
-export interface FigureRequest extends Look {
+export interface FigureRequest extends Look, Omit<GivenFiles, 'files'> {
   readonly run: RunLink;
   readonly format: (typeof FORMATS)[number];
   /** A Mermaid diagram needs no file. */
   readonly out: string | undefined;
-  readonly link: string | undefined;
+  /** Undefined if the figure gets no link. */
+  readonly site: URL | undefined;
+  /** The files and Secrets whose credentials may be in the figure and its link. */
+  readonly allowed: readonly string[];
+  /** Text that the figure's readers see anyway. */
+  readonly published: readonly string[];
 }
 
 function oneOf<const T extends string>(name: string, value: string, choices: readonly T[]): T {
@@ -31,16 +37,20 @@ function oneOf<const T extends string>(name: string, value: string, choices: rea
   return choice;
 }
 
-function linkOf(site: string, run: RunLink): string {
+function siteOf(site: string): URL {
   const url = URL.canParse(site) ? new URL(site) : undefined;
   if (url === undefined || !/^https?:$/.test(url.protocol))
     throw new InputError(
       `The site is "${site}". Give an address that starts with https:// or http://, or none.`,
     );
   url.hash = '';
+  return url;
+}
+
+/** For work that throws an UnreadableLinkError if the run is too large for a link. */
+export function withinLinkLimits<T>(work: () => T): T {
   try {
-    // A link to an English figure opens in the reader's language.
-    return `${url.href}#${formatRunLink({ ...run, locale: run.locale === 'en' ? undefined : run.locale })}`;
+    return work();
   } catch (error) {
     if (!(error instanceof UnreadableLinkError)) throw error;
     throw new InputError(
@@ -53,9 +63,7 @@ const LOCAL_HOST = /^(?:(?:.+\.)?localhost|127(?:\.\d+){3}|0\.0\.0\.0|\[::1?\])$
 
 /** Undefined unless a link works only on a computer that serves the page itself. */
 export function localLinkNote(requests: readonly FigureRequest[]): string | undefined {
-  const local = requests
-    .flatMap(({ link }) => (link === undefined ? [] : new URL(link)))
-    .find(({ hostname }) => LOCAL_HOST.test(hostname));
+  const local = requests.flatMap(({ site }) => site ?? []).find(({ hostname }) => LOCAL_HOST.test(hostname));
   return (
     local &&
     `Links lead to ${local.origin}, so they work only for readers who run kube-orrery themselves. ` +
@@ -74,7 +82,8 @@ function formatOf(given: string | undefined, step: number | undefined): FigureRe
 export function requestOf(
   options: Options,
   commands: RunParameters['commands'],
-  files: RunParameters['files'],
+  { files, ...given }: GivenFiles,
+  privacy: Pick<FigureRequest, 'allowed' | 'published'>,
 ): FigureRequest {
   const { theme = 'auto', site = 'none' } = options;
   const run = readRunParameters({ ...options, commands, files });
@@ -85,11 +94,14 @@ export function requestOf(
   const extension = format === 'mermaid' ? '.mmd' : '.svg';
   if (out?.toLowerCase().endsWith(extension) === false)
     throw new InputError(`The format ${format} is written to a ${extension} file, not to "${out}".`);
+  if (site !== 'none') withinLinkLimits(() => checkCommandCount(run.commands.length));
   return {
+    ...given,
+    ...privacy,
     run,
     format,
     out,
     theme: oneOf('theme', theme, THEMES),
-    link: site === 'none' ? undefined : linkOf(site, run),
+    site: site === 'none' ? undefined : siteOf(site),
   };
 }

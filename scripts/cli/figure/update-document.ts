@@ -25,7 +25,7 @@ interface Drawing {
 function requestOfBlock(
   written: string,
   code: readonly string[],
-  defaults: Options,
+  { defaults, allowed }: UpdateSettings,
   folder: string,
 ): FigureRequest {
   const [options, files] = [new Map<string, string>(), [] as string[]];
@@ -47,6 +47,8 @@ function requestOfBlock(
     { ...defaults, ...Object.fromEntries(options) },
     commands,
     readFiles(folder, files),
+    // The document shows the commands itself.
+    { allowed, published: commands },
   );
   if (request.format === 'mermaid' && request.out !== undefined)
     throw new InputError('A Mermaid diagram goes into the document, so it takes no out option.');
@@ -56,6 +58,7 @@ function requestOfBlock(
 /** `owners` has the place of the block that each file belongs to, across all documents. */
 export interface UpdateSettings {
   readonly defaults: Options;
+  readonly allowed: FigureRequest['allowed'];
   readonly isCheck: boolean;
   readonly output: Output;
   readonly owners: Map<string, { readonly place: string; readonly content: string }>;
@@ -65,12 +68,13 @@ async function drawBlock(
   block: MarkedBlock,
   place: string,
   folder: string,
-  { defaults, output, owners }: UpdateSettings,
+  settings: UpdateSettings,
 ): Promise<Drawing> {
+  const { output, owners } = settings;
   const { input, doubtful } = readTranscript(block.code, block.language);
   for (const line of doubtful)
     output.error(`${place}: warning: This line has no prompt, so it is skipped as output: ${line}`);
-  const request = requestOfBlock(block.options, input, defaults, folder);
+  const request = requestOfBlock(block.options, input, settings, folder);
   const path = request.out === undefined ? undefined : confined(folder, request.out);
   const expected = path === undefined ? null : currentBytes(path);
   if (path !== undefined) checkReplaceable(path, expected);

@@ -6,6 +6,7 @@ import { useSession } from '../../ui/session/hooks.ts';
 import css from './qr-code-sheet.module.css';
 import { QrCode } from '../../ui/widgets/qr-code/qr-code.tsx';
 import { meaningOfCode, SHORT_CODE_MAX } from './short-code.tsx';
+import { useBranchExport } from './use-branch-export.ts';
 import { type ShareData, useSharedMoment } from './use-shared-moment.ts';
 import './texts.ts';
 import { isLocalhost } from '../../ui/widgets/qr-code/is-localhost.ts';
@@ -17,7 +18,7 @@ const SCANNED_MAX = 2_000;
 export function QrCodeSheet() {
   const t = useText();
   const session = useSession();
-  const shared = useSharedMoment();
+  const shared = useSharedMoment(useBranchExport().exported);
   const close = () => session.set({ overlay: null });
   return (
     <Dialog.Root open onOpenChange={close}>

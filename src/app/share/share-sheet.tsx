@@ -1,4 +1,4 @@
-import { Check, Copy, Download, Maximize2 } from 'lucide-react';
+import { Check, Copy, Download, LockKeyhole, Maximize2 } from 'lucide-react';
 import { lazy, Suspense, useDeferredValue, useEffect, useRef, useState } from 'react';
 import { Button } from '../../ui/kit/button.tsx';
 import { useText } from '../../ui/kit/i18n.ts';
@@ -10,18 +10,21 @@ import { copyText } from '../../ui/kit/copy-text.ts';
 import { OpenFileButton } from './open-file-button.tsx';
 import { OpenField } from './open-field.tsx';
 import qrCss from '../../ui/widgets/qr-code/qr-code.module.css';
-import { MOMENT_FILE_NAME } from './save-moment-file.ts';
+import { ExportContents } from '../../ui/widgets/export-contents/export-contents.tsx';
+import { savePrivateCopy } from './save-private-copy.ts';
 import css from './share.module.css';
 import './texts.ts';
 import { isLocalhost } from '../../ui/widgets/qr-code/is-localhost.ts';
 import { ShortCode } from './short-code.tsx';
 import { ExportButton } from './export-button.tsx';
 import { MomentLoadErrorView } from './moment-load-error.tsx';
+import { useBranchExport } from './use-branch-export.ts';
 import { type ShareData, useSharedMoment } from './use-shared-moment.ts';
 
 const QrCode = lazy(async () => ({ default: (await import('../../ui/widgets/qr-code/qr-code.tsx')).QrCode }));
 const EmbedSnippet = lazy(async () => ({ default: (await import('./embed-snippet.tsx')).EmbedSnippet }));
 
+const FILE_NAME = 'kube-orrery-moment.json';
 /** Longer addresses are cut by some chat programs (Discord's messages end here). */
 const SENT_MAX = 2_000;
 /** A code with more in it is too fine for a phone that looks at a projector. */
@@ -54,16 +57,36 @@ function ThisMoment({ onProblem }: { readonly onProblem: () => void }) {
   const t = useText();
   const session = useSession();
   const [by, setBy] = useState('');
-  const shared = useSharedMoment(useDeferredValue(by.trim()));
-  if (shared === null) return <p className={css.hint}>{t('share.wait')}</p>;
-  const { address, text } = shared;
+  const state = useBranchExport();
+  const shared = useSharedMoment(state.exported, useDeferredValue(by.trim()));
+  const privateCopy = (
+    <div className={css.private}>
+      <Button look="quiet" icon={LockKeyhole} onClick={() => void savePrivateCopy(session)}>
+        {t('share.savePrivate')}
+      </Button>
+      <span>{t('share.savePrivate.hint')}</span>
+    </div>
+  );
+  if (shared === null)
+    return (
+      <div className={css.main}>
+        {state.error === undefined ? (
+          <p className={css.hint}>{t('share.wait')}</p>
+        ) : (
+          <ExportContents {...state} />
+        )}
+        {privateCopy}
+      </div>
+    );
+  const { address, text, isOutdated } = shared;
   const isScanned = address !== '' && address.length <= SCANNED_MAX && !isLocalhost();
   return (
     <div className={css.share}>
       <div className={css.main}>
         {text === null ? <What shared={shared} /> : <p className={css.what}>{t.say(text)}</p>}
-        {address !== '' && <ShareLink address={address} />}
+        {address !== '' && <ShareLink key={address} address={address} isOutdated={isOutdated} />}
         <Hints shared={shared} />
+        <ExportContents {...state} />
         <ShortCode shared={shared} />
         <label className={css.name}>
           <span>{t('state.name')}</span>
@@ -71,7 +94,11 @@ function ThisMoment({ onProblem }: { readonly onProblem: () => void }) {
         </label>
         <div className={css.files}>
           {shared.file !== '' && (
-            <Button look="quiet" onClick={() => saveFile(MOMENT_FILE_NAME, shared.file, 'application/json')}>
+            <Button
+              look="quiet"
+              disabled={isOutdated}
+              onClick={() => saveFile(FILE_NAME, shared.file, 'application/json')}
+            >
               <Download size={16} strokeWidth={1.75} aria-hidden />
               {t('share.save')}
             </Button>
@@ -83,6 +110,7 @@ function ThisMoment({ onProblem }: { readonly onProblem: () => void }) {
           <ExportButton />
           {address !== '' && <span>{t('share.length', { length: address.length })}</span>}
         </div>
+        {shared.file !== '' && privateCopy}
         <Suspense fallback={null}>{address !== '' && <EmbedSnippet address={address} />}</Suspense>
       </div>
       {isScanned && (
@@ -106,7 +134,7 @@ function What({ shared: { atUs, acts } }: { readonly shared: ShareData }) {
   return <p className={css.what}>{t('share.what', { clock, acts, branch })}</p>;
 }
 
-function ShareLink({ address }: { readonly address: string }) {
+function ShareLink({ address, isOutdated }: Pick<ShareData, 'address' | 'isOutdated'>) {
   const t = useText();
   const field = useRef<HTMLInputElement>(null);
   const [isCopied, setIsCopied] = useState(false);
@@ -121,7 +149,7 @@ function ShareLink({ address }: { readonly address: string }) {
         aria-label={t('share.address')}
         onFocus={(event) => event.currentTarget.select()}
       />
-      <Button look="primary" size="large" onClick={() => void copy()}>
+      <Button look="primary" size="large" disabled={isOutdated} onClick={() => void copy()}>
         <Icon size={18} strokeWidth={2} aria-hidden />
         <span aria-live="polite">{t(isCopied ? 'share.copied' : 'share.copy')}</span>
       </Button>
@@ -129,12 +157,11 @@ function ShareLink({ address }: { readonly address: string }) {
   );
 }
 
-function Hints({ shared: { address, hasSecret, needsFile } }: { readonly shared: ShareData }) {
+function Hints({ shared: { address, needsFile } }: { readonly shared: ShareData }) {
   const t = useText();
   const { length } = address;
   return (
     <>
-      {length > 0 && hasSecret && <p className={`${css.hint} ${css.warn}`}>{t('share.secret')}</p>}
       {needsFile && <p className={`${css.hint} ${css.warn}`}>{t('share.needsFile')}</p>}
       {length > SENT_MAX && <p className={`${css.hint} ${css.warn}`}>{t('share.long', { length })}</p>}
       {length > 0 && (

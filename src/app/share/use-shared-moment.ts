@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react';
 import type { Text } from '../../protocol/text.ts';
-import { useSession, useSessionState } from '../../ui/session/hooks.ts';
+import { useSession } from '../../ui/session/hooks.ts';
 import { URL_LENGTH_MAX, encodeMomentFile, encodeMomentHash } from '../../ui/storage/link/url-hash.ts';
-import { currentMomentRecord } from '../../ui/session/current-moment.ts';
+import { exportedMomentRecord } from '../../ui/session/current-moment.ts';
 import { UnreadableLinkError } from '../../ui/storage/link/unreadable-link-error.ts';
-import { journalHoldsSecret } from '../../ui/storage/link/run-link.ts';
+import type { RunExport } from '../../ui/storage/privacy/export-run.ts';
 import { encodeShareCode } from '../../ui/storage/link/share-code.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { currentLessonPosition } from './lesson-position.ts';
@@ -21,43 +21,34 @@ export interface ShareData {
   readonly step: number;
   readonly atUs: number;
   readonly acts: number;
-  readonly hasSecret: boolean;
   /** Others see the lesson only if they have opened its file. */
   readonly needsFile: boolean;
+  /** It was made for other choices, and the new one is on its way. */
+  readonly isOutdated?: boolean;
   /** Why there is no address. */
   readonly text: Text | null;
 }
 
-/** Time stands still while a moment is shared, and goes on afterwards. `by` is who shares it. Null until the engine has said what was done. */
-export function useSharedMoment(by = ''): ShareData | null {
+/** `by` is who shares it. Null until the first link is ready. */
+export function useSharedMoment(exported: RunExport | undefined, by = ''): ShareData | null {
   const session = useSession();
-  // An engine that was replaced on the way never answers what the one before it was asked.
-  const isReady = useSessionState((state) => state.engine === 'ready' || state.engine === 'busy');
-  const [shared, setShared] = useState<ShareData | null>(null);
+  const [made, setMade] = useState<{ readonly of: RunExport; readonly shared: ShareData }>();
   useEffect(() => {
-    const { playhead } = session;
-    const wasPlaying = playhead.playing;
-    playhead.pause();
-    return () => {
-      if (wasPlaying) playhead.play();
-    };
-  }, [session]);
-  useEffect(() => {
-    if (!isReady) return undefined;
+    if (exported === undefined) return undefined;
     let isWanted = true;
-    void share(session, by).then((found) => isWanted && setShared(found));
+    void share(session, exported, by).then((shared) => isWanted && setMade({ of: exported, shared }));
     return () => {
       isWanted = false;
     };
-  }, [session, isReady, by]);
-  return shared;
+  }, [session, exported, by]);
+  return made === undefined ? null : { ...made.shared, isOutdated: made.of !== exported };
 }
 
-async function share(session: Session, by: string): Promise<ShareData> {
+async function share(session: Session, exported: RunExport, by: string): Promise<ShareData> {
   const atUs = Math.floor(session.playhead.us);
   try {
     const { place, branch, page, needsFile } = await currentLessonPosition(session);
-    const record = await currentMomentRecord(session, { by, ...(branch === '' ? {} : { branch }) });
+    const record = exportedMomentRecord(session, exported, { by, ...(branch === '' ? {} : { branch }) });
     const hash = await encodeMomentHash(record);
     const isLong = hash.length > URL_LENGTH_MAX;
     return {
@@ -67,7 +58,6 @@ async function share(session: Session, by: string): Promise<ShareData> {
       file: encodeMomentFile(record),
       atUs,
       acts: record.acts.length,
-      hasSecret: journalHoldsSecret(record.acts),
       needsFile,
       text: isLong ? { code: 'share.tooLong' } : null,
     };
@@ -80,7 +70,6 @@ async function share(session: Session, by: string): Promise<ShareData> {
       step: 0,
       atUs,
       acts: 0,
-      hasSecret: false,
       needsFile: false,
       text: error.text,
     };

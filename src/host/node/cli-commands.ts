@@ -148,7 +148,17 @@ export const FIGURE_COMMAND = {
       name: 'file',
       value: 'PATH',
       isRepeated: true,
-      description: 'A file or folder that the commands can read. Repeat the flag for more.',
+      description:
+        'A file or folder that the commands can read. Of a folder, the link holds only the files that they do ' +
+        'read. Repeat the flag for more.',
+    },
+    {
+      name: 'allow-credential',
+      value: 'NAME',
+      isRepeated: true,
+      description:
+        'Publish the credentials in this file, in secret/NAME, or in "commands". Without it, a figure that ' +
+        'has any is refused.',
     },
     {
       name: 'preset',

@@ -11,7 +11,7 @@ import {
   mapping,
   orderedDictionary,
 } from '../../base/schema/mappings.ts';
-import { convert, integer, oneOrMany, text } from '../../base/schema/values.ts';
+import { boolean, convert, integer, oneOrMany, text } from '../../base/schema/values.ts';
 import { readClick } from '../../protocol/addons/dashboard.ts';
 import { type Fault, type FaultLink, SKEW_MAX_IN_SECONDS } from '../../protocol/fault.ts';
 import { withCourseApp } from '../course-app.ts';
@@ -19,7 +19,7 @@ import type { LessonAction, UnlabeledAction } from './lesson.ts';
 
 /** An action other than a command may have any of these, and uses only its own. */
 const ACTION_KEYS = [
-  ...'session files traffic per-second kept-connections headers dashboard heal'.split(' '),
+  ...'session files omitted written traffic per-second kept-connections headers dashboard heal'.split(' '),
   ...'stop crash restart isolate power-off disk-full clock-skew by-s slow factor delay by-ms cut'.split(' '),
 ];
 
@@ -52,7 +52,21 @@ const amount = integer(1, 100_000);
 const COMMAND = {
   session: v.optional(text, 't1'),
   files: v.optional(dictionary(convert(text, withCourseApp)), {}),
+  omitted: v.optional(dictionary(integer(0, Number.MAX_SAFE_INTEGER))),
+  written: v.optional(boolean),
 };
+
+const command = (
+  line: string,
+  { session, files, omitted, written }: Fields<typeof COMMAND>,
+): UnlabeledAction => ({
+  kind: 'kubectl',
+  line,
+  session,
+  files: { ...files, ...Object.fromEntries(Object.keys(omitted ?? {}).map((name) => [name, ''])) },
+  ...(omitted && { omitted }),
+  ...(written && { isTyped: true }),
+});
 
 const faults = (list: readonly Fault[]): UnlabeledAction => ({ kind: 'faults', faults: list });
 
@@ -75,16 +89,10 @@ function alternativesWith(label: { readonly text?: Schema<string> }): Alternativ
   const onMachines = (kind: 'power-off' | 'disk-full') =>
     action({ [kind]: names }, (fields) => faults((fields[kind] ?? []).map((machine) => ({ kind, machine }))));
   return {
-    kubectl: action(
-      { kubectl: text, ...COMMAND },
-      ({ kubectl, session, files }) => ({ kind: 'kubectl', line: `kubectl ${kubectl}`, session, files }),
-      ['terminal'],
-    ),
-    terminal: action(
-      { terminal: text, ...COMMAND },
-      ({ terminal, session, files }) => ({ kind: 'kubectl', line: terminal, session, files }),
-      [],
-    ),
+    kubectl: action({ kubectl: text, ...COMMAND }, (fields) => command(`kubectl ${fields.kubectl}`, fields), [
+      'terminal',
+    ]),
+    terminal: action({ terminal: text, ...COMMAND }, (fields) => command(fields.terminal, fields), []),
     traffic: action(
       {
         traffic: text,

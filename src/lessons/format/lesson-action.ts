@@ -57,8 +57,15 @@ export function toEngineAction(act: LessonAction, on: readonly ActiveFault[]): A
       : { kind: 'faults', begin: [], heal: healedBy(act, on).map(({ id }) => id) };
   if (act.kind === 'traffic') return { kind: 'traffic', traffic: act.traffic };
   if (act.kind === 'dashboard') return { kind: 'dashboard', click: act.click };
-  const { session, line, files } = act;
-  return { kind: 'kubectl', session, line, ...(Object.keys(files).length > 0 ? { files } : {}) };
+  const { session, line, files, omitted, isTyped } = act;
+  return {
+    kind: 'kubectl',
+    session,
+    line,
+    ...(Object.keys(files).length > 0 ? { files } : {}),
+    ...(omitted && { omitted }),
+    ...(isTyped && { isTyped }),
+  };
 }
 
 /** Nothing is left to be healed: the reader has done it by hand. */

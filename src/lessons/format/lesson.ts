@@ -318,6 +318,9 @@ export type UnlabeledAction =
       readonly line: string;
       readonly session: string;
       readonly files: Readonly<Record<string, string>>;
+      /** As in the engine's action. */
+      readonly omitted?: Readonly<Record<string, number>>;
+      readonly isTyped?: true;
     }
   /** People outside the cluster begin to send requests, and stop what they sent before. */
   | { readonly kind: 'traffic'; readonly traffic: Traffic }

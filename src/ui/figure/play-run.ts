@@ -89,7 +89,8 @@ const hasExtension = (trace: TraceWindow, us: number): boolean =>
  * far the engine has computed ahead, so the page and the command line reach the same steps.
  */
 export function* ordersOf(trace: TraceWindow, run: Run): Generator<RunOrder, NoteEvent> {
-  const { commands, files } = run;
+  const { commands, omitted } = run;
+  const files = { ...run.files, ...Object.fromEntries(Object.keys(omitted ?? {}).map((name) => [name, ''])) };
   refuseExtensions(run);
   let us = BOOT_UNTIL_US;
   const latest = (session: string = TERMINAL) =>
@@ -119,7 +120,7 @@ export function* ordersOf(trace: TraceWindow, run: Run): Generator<RunOrder, Not
     return action;
   }
   if (Object.keys(files).length > 0) {
-    yield tick({ kind: 'kubectl', session: UPLOAD, line: UPLOAD, files });
+    yield tick({ kind: 'kubectl', session: UPLOAD, line: UPLOAD, files, ...(omitted && { omitted }) });
     if (latest(UPLOAD).exit?.text !== '0') throw failure('figure.uploadFailed', latest(UPLOAD));
   }
   for (const line of commands.slice(0, -1)) {

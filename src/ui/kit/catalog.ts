@@ -23,6 +23,7 @@ import type enHandsOn from './i18n/en/hands-on.json';
 import enInspector from './i18n/en/inspector.json';
 import type enKeys from './i18n/en/keys.json';
 import type enEditor from './i18n/en/editor.json';
+import type enExportContents from './i18n/en/export-contents.json';
 import type enUpload from './i18n/en/upload.json';
 import type enExhibit from './i18n/en/exhibit.json';
 import type enLabDebrief from './i18n/en/lab-debrief.json';
@@ -128,6 +129,7 @@ export type TextCode =
   | keyof typeof enInspector
   | keyof typeof enKeys
   | keyof typeof enEditor
+  | keyof typeof enExportContents
   | keyof typeof enUpload
   | keyof typeof enExhibit
   | keyof typeof enLabDebrief

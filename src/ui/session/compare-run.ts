@@ -3,7 +3,7 @@ import { isUncertain, type JournalEntry } from '../../protocol/action.ts';
 import { RELEASE } from '../../protocol/release.ts';
 import type { BranchInfo } from '../../protocol/update.ts';
 import { runFingerprint } from '../storage/link/run-fingerprint.ts';
-import type { RunProvenance } from '../storage/provenance.ts';
+import { type RunProvenance, UNKNOWN_RUN } from '../storage/provenance.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { retargetedBanner, runDiffersBanner, showBanner } from './banners.ts';
 import type { SessionStore } from './state.ts';
@@ -18,7 +18,8 @@ export function compareRun(
 ): void {
   // The same engine replays saved steps identically. Only the fingerprint can be out of date, after a crash.
   if (source === 'saved' && made.release === RELEASE) return;
-  if (runFingerprint(trace, us) !== made.run) showBanner(store, runDiffersBanner(source, made.release));
+  if (made.run !== UNKNOWN_RUN && runFingerprint(trace, us) !== made.run)
+    showBanner(store, runDiffersBanner(source, made.release));
 }
 
 /** Lists the actions whose generated names the engine replaced. Returns false if there are none. */

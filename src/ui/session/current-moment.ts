@@ -18,22 +18,39 @@ import {
 } from '../storage/link/moment-record.ts';
 import { localProvenance } from '../storage/link/run-fingerprint.ts';
 import { UnreadableLinkError } from '../storage/link/unreadable-link-error.ts';
+import type { RunExport } from '../storage/privacy/export-run.ts';
+import { UNKNOWN_RUN } from '../storage/provenance.ts';
 
-/**
- * The record of the playhead's instant on the current branch. `given` overrides the session's values. Throws
- * UnreadableLinkError if the run is past a limit, because nobody could open the record.
- */
-export async function currentMomentRecord(
+type BranchRecord = SessionRecord & { readonly version: 1 };
+type GivenView = Partial<Pick<MomentView, 'by' | 'branch' | 'atUs' | 'inside' | 'lesson'>>;
+
+/** The playhead's instant with everything in it, credentials too. It is for the user alone. */
+export async function currentMomentRecord(session: Session, given: GivenView = {}): Promise<MomentRecord> {
+  const view = viewAt(session, given);
+  return checkedRecord(await recordWithTyping(session), view);
+}
+
+/** The playhead's instant as others get it. `given` overrides the session's values. */
+export function exportedMomentRecord(
   session: Session,
-  given: Partial<Pick<MomentView, 'by' | 'branch' | 'atUs' | 'inside'>> = {},
-): Promise<MomentRecord> {
+  exported: RunExport,
+  given: GivenView = {},
+): MomentRecord {
+  const { record, redact, hasPlaceholders } = exported;
+  const view = viewAt(session, given);
+  // A placeholder in a Pod's template changes the Pod's name, which is no reason for a warning.
+  const made = hasPlaceholders ? { ...view.made, run: UNKNOWN_RUN } : view.made;
+  const named = redact({ branch: view.branch, marks: view.marks });
+  return checkedRecord(record, { ...view, ...named, made });
+}
+
+function viewAt(session: Session, given: GivenView): MomentView {
   const { clusters, trace, playhead } = session;
   const atUs = given.atUs ?? Math.floor(playhead.us);
   const playedToUs = Math.min(Math.floor(playhead.playedToUs), INSTANT_MAX_US);
   const replay = given.atUs === undefined ? sharedReplayOf(session) : undefined;
-  const record = withTyping(session, await branchRecord(session));
   const { state } = session;
-  const view = {
+  return {
     atUs,
     playedToUs,
     branch: state.branches.find(({ id }) => id === state.branch)?.name ?? state.branch,
@@ -50,7 +67,11 @@ export async function currentMomentRecord(
     code: showsCode(state) && state.place.kind !== 'lesson' ? state.codeFile : undefined,
     ...given,
   };
-  const endUs = Math.max(atUs, record.journal.at(-1)?.atUs ?? 0);
+}
+
+/** Throws UnreadableLinkError if the run is past a limit, because nobody could open the record. */
+function checkedRecord(record: BranchRecord, view: MomentView): MomentRecord {
+  const endUs = Math.max(view.atUs, record.journal.at(-1)?.atUs ?? 0);
   if (endUs > INSTANT_MAX_US)
     throw new UnreadableLinkError({ code: 'share.late', params: { most: LIMITS.sharedRunInDays } });
   if (record.journal.length > LIMITS.sharedActions)
@@ -59,7 +80,8 @@ export async function currentMomentRecord(
 }
 
 /** A link has the Editor's unsaved typing too. Saving it here could start a branch. */
-function withTyping<T extends SessionRecord & { readonly version: 1 }>(session: Session, record: T): T {
+export async function recordWithTyping(session: Session): Promise<BranchRecord> {
+  const record = await branchRecord(session);
   const action = fileEditsOf(session).saveAction;
   if (action === undefined) return record;
   const atUs = Math.floor(session.player.nowUs);
@@ -68,7 +90,7 @@ function withTyping<T extends SessionRecord & { readonly version: 1 }>(session: 
 }
 
 /** What was done on the current branch, and in which world. */
-export function branchRecord(session: Session): Promise<SessionRecord & { readonly version: 1 }> {
+export function branchRecord(session: Session): Promise<BranchRecord> {
   return new Promise((done) => {
     session.ask({ kind: 'record' }, (update) => {
       if (update.kind !== 'record' || update.record.version !== 1) return false;

@@ -129,7 +129,13 @@ export class FileEdits {
   get saveAction(): Line | undefined {
     const files = this.#savable.map(([path, text]) => [nameInUpload(path), text] as const);
     if (files.length === 0) return undefined;
-    return { kind: 'kubectl', session: UPLOAD, line: UPLOAD, files: Object.fromEntries(files) };
+    return {
+      kind: 'kubectl',
+      session: UPLOAD,
+      line: UPLOAD,
+      files: Object.fromEntries(files),
+      isTyped: true,
+    };
   }
 
   /** Resolves when the trace shows the files. */

@@ -7,3 +7,6 @@ export interface RunProvenance {
   /** Fingerprint of the run up to the moment (link/run-fingerprint.ts). */
   readonly run: string;
 }
+
+/** The fingerprint of a run that its sender has not played, and that is therefore not compared. */
+export const UNKNOWN_RUN = '';

@@ -56,7 +56,7 @@ test('a Playground session becomes a lab that fails at the start and passes afte
   const [uri, body] = ['/api/v1/namespaces/default/services/web', '{"spec":{"selector":{"app":"web"}}}'];
   await act(session, { kind: 'http', request: { id: 1, method: 'PATCH', uri, headers, body } });
 
-  const { world, steps, endUs } = await recordingOf(session);
+  const { record: world, steps, endUs } = await recordingOf(session);
   const changes = steps.filter(({ isChange, hasFailed }) => isChange && !hasFailed);
   expect(changes.map(({ label }) => label).slice(1)).toEqual([
     'vi /root/note.txt',

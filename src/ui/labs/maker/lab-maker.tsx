@@ -1,11 +1,14 @@
 /** Makes a lab from the Playground session: the actions that broke the cluster, the repair, and checks. */
-import { useEffect, useMemo, useState } from 'react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { goTo } from '../../session/places/navigator.ts';
 import { isClusterPending } from '../../session/state.ts';
+import { surveyRun } from '../../session/survey-run.ts';
+import { ExportContents } from '../../widgets/export-contents/export-contents.tsx';
+import { useExport } from '../../widgets/export-contents/use-export.ts';
 import { openLabFile } from '../player/open-lab-file.ts';
 import { runKeyOf } from '../state/run.ts';
 import { StorageWarning, useStorageFailure } from '../state/storage-warning.tsx';
@@ -14,6 +17,7 @@ import { triedRunKey } from '../state/tried-run.ts';
 import { StorageNote } from '../../widgets/storage-notice/storage-note.tsx';
 import { CheckList, type OfferedCheck } from './check-list.tsx';
 import { changeDraft, DRAFT_KEY, hasOwnText, savedDraft, startNewDraft, useDraft } from './draft-store.ts';
+import { exportLab } from './export-lab.ts';
 import css from './lab-maker.module.css';
 import { MakerFooter } from './maker-footer.tsx';
 import { likelyRepairOf, loginBefore } from './recorded-steps.ts';
@@ -73,8 +77,8 @@ export function LabMaker() {
 }
 
 /** A session keeps its first action as it grows, and a reset or another cluster has another one. */
-const originOf = ({ world, steps: [first] }: Recording): string =>
-  JSON.stringify([world.preset, world.seed, first?.atUs, first?.label]);
+const originOf = ({ record, steps: [first] }: Recording): string =>
+  JSON.stringify([record.preset, record.seed, first?.atUs, first?.label]);
 
 /** There is one draft, so the teacher decides whether its text belongs to this lab. */
 function Draft({ recording }: { readonly recording: Recording }) {
@@ -154,7 +158,7 @@ interface MakerProps {
   readonly onNew: () => void;
 }
 
-function Maker({ recording: { world, steps, endUs }, onNew }: MakerProps) {
+function Maker({ recording: { record, steps, endUs }, onNew }: MakerProps) {
   const isUnsaved = useStorageFailure([DRAFT_KEY]) !== undefined;
   const t = useText();
   const session = useSession();
@@ -166,7 +170,7 @@ function Maker({ recording: { world, steps, endUs }, onNew }: MakerProps) {
   );
   const checks = useOfferedChecks(steps, repairUs, endUs);
   const draft = {
-    world,
+    world: { preset: record.preset, seed: record.seed },
     setup: used.filter(({ atUs }) => atUs < repairUs),
     solution: used.filter(({ atUs }) => atUs >= repairUs),
     login: loginBefore(session.trace, repairUs),
@@ -177,9 +181,13 @@ function Maker({ recording: { world, steps, endUs }, onNew }: MakerProps) {
     locale: t.locale,
     texts: choices.texts,
   };
-  const tryLab = async (name: string, content: string) => {
+  const state = useExport(
+    useCallback(() => surveyRun(session, { record, untilUs: endUs }), [session, record, endUs]),
+  );
+  const content = state.exported ? exportLab(draft, steps, state.exported, session.trace) : '';
+  const tryLab = async (name: string, text: string) => {
     session.set({ overlay: null });
-    await openLabFile(session, new File([content], name));
+    await openLabFile(session, new File([text], name));
     const { run } = labsStore.getState();
     triedRunKey.setState(run && runKeyOf(run));
   };
@@ -206,7 +214,8 @@ function Maker({ recording: { world, steps, endUs }, onNew }: MakerProps) {
       </section>
       <div className={css.bottom}>
         {isUnsaved ? <StorageWarning prefixes={[DRAFT_KEY]} /> : <StorageNote />}
-        <MakerFooter draft={draft} onTry={(name, content) => void tryLab(name, content)}>
+        <ExportContents isFolded {...state} />
+        <MakerFooter draft={draft} content={content} onTry={(name, text) => void tryLab(name, text)}>
           {hasOwnText(choices) && (
             <Button look="quiet" onClick={onNew}>
               {t('lab-maker.new')}

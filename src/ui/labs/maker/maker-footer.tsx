@@ -8,7 +8,7 @@ import { useSession } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
 import css from './lab-maker.module.css';
 import { readLabText, testLab } from './recording.ts';
-import { type LabDraft, writeLab } from './write-lab.ts';
+import type { LabDraft } from './write-lab.ts';
 
 interface Outcome {
   /** The file that was tested. */
@@ -25,8 +25,14 @@ function missingIn({ solution, checks, texts }: LabDraft, t: Translate): string 
 }
 
 /** An empty string if the lab works. */
-async function problemOf(session: Session, name: string, draft: LabDraft, t: Translate): Promise<string> {
-  const { lab, problems } = readLabText(name, writeLab(draft));
+async function problemOf(
+  session: Session,
+  name: string,
+  content: string,
+  draft: LabDraft,
+  t: Translate,
+): Promise<string> {
+  const { lab, problems } = readLabText(name, content);
   if (lab === undefined) return problems.map(({ line, text }) => `${name}:${line}: ${text}`).join(' · ');
   const { passesUntouched, failures } = await testLab(session, lab, draft.solution);
   const [failure] = failures;
@@ -37,12 +43,18 @@ async function problemOf(session: Session, name: string, draft: LabDraft, t: Tra
   }).replaceAll('`', '');
 }
 
+const idleTextOf = (works: boolean, isTesting: boolean) =>
+  works ? 'lab-maker.test.passed' : isTesting ? 'lab-maker.test.running' : 'lab-maker.test.about';
+
 export function MakerFooter({
   draft,
+  content,
   onTry,
   children,
 }: {
   readonly draft: LabDraft;
+  /** The exported file. Empty until it is known. */
+  readonly content: string;
   readonly onTry: (name: string, content: string) => void;
   readonly children: ReactNode;
 }) {
@@ -50,42 +62,29 @@ export function MakerFooter({
   const session = useSession();
   const [tested, setTested] = useState<Outcome | null>(null);
   const name = fileNameOf(draft.texts.title, 'lab');
-  const content = writeLab(draft);
   const missing = missingIn(draft, t);
+  const isReady = missing === '' && content !== '';
   const outcome = tested?.content === content ? tested : null;
   const isTesting = outcome !== null && outcome.problem === undefined;
   const works = outcome?.problem === '';
   const test = async () => {
     setTested({ content });
-    setTested({ content, problem: await problemOf(session, name, draft, t).catch(String) });
+    setTested({ content, problem: await problemOf(session, name, content, draft, t).catch(String) });
   };
-  const idle = works
-    ? 'lab-maker.test.passed'
-    : isTesting
-      ? 'lab-maker.test.running'
-      : 'lab-maker.test.about';
   return (
     <div className={css.footer}>
       <p role="status">
         {outcome?.problem !== undefined && <StatusShape status={works ? 'ready' : 'warning'} size={16} />}
-        {missing || outcome?.problem || t(idle)}
+        {missing || outcome?.problem || t(idleTextOf(works, isTesting))}
       </p>
       {children}
-      <Button
-        look={works ? 'plain' : 'primary'}
-        disabled={missing !== '' || isTesting}
-        onClick={() => void test()}
-      >
+      <Button look={works ? 'plain' : 'primary'} disabled={!isReady || isTesting} onClick={() => void test()}>
         {t('lab-maker.test')}
       </Button>
-      <Button disabled={missing !== ''} onClick={() => onTry(name, content)}>
+      <Button disabled={!isReady} onClick={() => onTry(name, content)}>
         {t('lab-maker.try')}
       </Button>
-      <Button
-        look={works ? 'primary' : 'plain'}
-        disabled={missing !== ''}
-        onClick={() => saveFile(name, content)}
-      >
+      <Button look={works ? 'primary' : 'plain'} disabled={!isReady} onClick={() => saveFile(name, content)}>
         {t('lab-maker.save')}
       </Button>
     </div>

@@ -12,10 +12,18 @@ function withInput(command: string, text: string): string {
   return `${command} <<'${end}'\n${text.replace(/\n$/, '')}\n${end}`;
 }
 
+function inFolder(path: string, command: string): string {
+  const folder = path.slice(0, Math.max(0, path.lastIndexOf('/')));
+  return `${folder === '' ? '' : `mkdir -p ${shellQuote(folder)} && `}${command} ${shellQuote(path)}`;
+}
+
+/** Gives a file its name and size, without its contents. */
+export const blankFileCommand = (path: string, sizeInBytes: number): string =>
+  inFolder(path, `truncate -s ${sizeInBytes}`);
+
 /** Writes a file, on another machine if `host` is not empty. */
 export function fileCommand(path: string, text: string, host = ''): string {
-  const folder = path.slice(0, Math.max(0, path.lastIndexOf('/')));
-  const write = `${folder === '' ? '' : `mkdir -p ${shellQuote(folder)} && `}cat > ${shellQuote(path)}`;
+  const write = inFolder(path, 'cat >');
   return withInput(host === '' ? write : `ssh ${host} ${shellQuote(write)}`, text);
 }
 

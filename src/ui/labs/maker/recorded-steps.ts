@@ -1,4 +1,5 @@
 /** Turns the actions of a Playground session into steps of a lab. */
+import { ownValue } from '../../../base/lookup.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { Action, JournalEntry } from '../../../protocol/action.ts';
 import { HOME, UPLOAD } from '../../../protocol/terminal.ts';
@@ -6,7 +7,7 @@ import type { ObjectEvent } from '../../../protocol/trace.ts';
 import { fieldsOfAction } from '../../learn/editor/action-fields.ts';
 import { onlyReads } from '../../learn/editor/only-reads.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { fileCommand, objectCommand } from './object-command.ts';
+import { blankFileCommand, fileCommand, objectCommand } from './object-command.ts';
 
 export interface RecordedStep {
   readonly atUs: number;
@@ -45,12 +46,17 @@ function terminalAt(trace: TraceWindow, session: string, atUs: number) {
   return detail?.kind === 'kubectl' ? detail.sessions.find(({ id }) => id === session) : undefined;
 }
 
-function recordLine({ line, session, files = {} }: Line, atUs: number, trace: TraceWindow): Recorded {
+function recordLine(
+  { line, session, files = {}, omitted = {} }: Line,
+  atUs: number,
+  trace: TraceWindow,
+): Recorded {
   const isSave = line === UPLOAD;
   const folder = isSave ? `${HOME}/` : '';
-  const writes = Object.entries(files).map(([name, text]) =>
-    fileCommand(name.startsWith('/') ? name : folder + name, text),
-  );
+  const writes = Object.entries(files).map(([name, text]) => {
+    const [path, size] = [name.startsWith('/') ? name : folder + name, ownValue(omitted, name)];
+    return size === undefined ? fileCommand(path, text) : blankFileCommand(path, size);
+  });
   const logs = trace.logsOf(session, Number.POSITIVE_INFINITY).filter((log) => log.atUs >= atUs);
   const prompt = logs.findIndex(({ stream }) => stream === 'prompt');
   const exit = logs.slice(prompt).find(({ stream }) => stream === 'exit');

@@ -4,17 +4,17 @@ import { gradeOf } from '../../../labs/attempt.ts';
 import { splitLabFile } from '../../../labs/format/lab-file.ts';
 import { PLAN_FILE, type Lab } from '../../../labs/format/lab.ts';
 import { readLab, type ReadLab } from '../../../labs/format/read-lab.ts';
-import type { SessionRecord } from '../../../protocol/action.ts';
 import { BOOT_UNTIL_US } from '../../../protocol/default-world.ts';
 import type { CheckResult } from '../../../protocol/lab.ts';
+import type { SurveyRequest } from '../../../protocol/run-survey.ts';
+import { branchRecord } from '../../session/current-moment.ts';
 import type { Session } from '../../session/session.ts';
 import { checkLab } from '../state/check-lab.ts';
 import { type RecordedStep, recordedStepsOf } from './recorded-steps.ts';
 import type { ClusterStates, Objects, SuggestedCheck } from './suggest-checks.ts';
-import type { LabDraft } from './write-lab.ts';
 
 export interface Recording {
-  readonly world: LabDraft['world'];
+  readonly record: SurveyRequest['record'];
   readonly steps: readonly RecordedStep[];
   readonly endUs: number;
 }
@@ -24,17 +24,11 @@ const LOOK_AHEAD_IN_US = 30_000_000;
 
 export async function recordingOf(session: Session): Promise<Recording> {
   const playedToUs = Math.floor(Math.max(session.playhead.us, session.playhead.playedToUs));
-  const record = await new Promise<SessionRecord>((resolve) =>
-    session.ask({ kind: 'record' }, (update) => {
-      if (update.kind === 'record') resolve(update.record);
-      return update.kind === 'record';
-    }),
-  );
-  const journal = record.version === 1 ? record.journal.filter(({ atUs }) => atUs <= playedToUs) : [];
+  const record = await branchRecord(session);
+  const journal = record.journal.filter(({ atUs }) => atUs <= playedToUs);
   const endUs = Math.max(playedToUs, (journal.at(-1)?.atUs ?? 0) + LOOK_AHEAD_IN_US);
   await session.waitForFrontier(endUs);
-  const { preset, seed } = record;
-  return { world: { preset, seed }, steps: recordedStepsOf(journal, session.trace), endUs };
+  return { record: { ...record, journal }, steps: recordedStepsOf(journal, session.trace), endUs };
 }
 
 export function clusterStatesOf({ trace }: Session, repairUs: number, endUs: number): ClusterStates {

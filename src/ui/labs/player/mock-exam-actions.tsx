@@ -30,7 +30,7 @@ export function MockExamActions({ task: { isFlagged = false } }: { readonly task
     });
   };
   const menu: readonly MenuEntry[] = [
-    saveRunEntry(t('share.save')),
+    saveRunEntry(t('share.savePrivate')),
     { kind: 'item', id: 'restart', icon: RotateCcw, label: t('lab.restart'), onSelect: askToRestart },
     { kind: 'item', id: 'end', icon: ClipboardCheck, label: t('lab.mock.end'), onSelect: askToEnd },
   ];

@@ -20,7 +20,7 @@ export function RunStorage() {
     <StorageWarning prefixes={PREFIXES}>
       {hasWork && (
         <Button size="small" icon={Download} onClick={saveRunFile}>
-          {t('share.save')}
+          {t('share.savePrivate')}
         </Button>
       )}
     </StorageWarning>

@@ -13,7 +13,7 @@ export function saveRunFile(): void {
   const state = labsStore.getState();
   const { run } = state;
   if (run === null) return;
-  const name = fileNameOf(run.title || (run.labs[0]?.id ?? ''), 'lab-run.json');
+  const name = fileNameOf(run.title || (run.labs[0]?.id ?? ''), 'private.lab-run.json');
   saveFile(name, encodeRunFile(savedRunOf(runKeyOf(run), state)), 'application/json');
 }
 

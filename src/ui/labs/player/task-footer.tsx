@@ -123,7 +123,7 @@ function OpenActions({ task, run }: FooterProps) {
     onSelect: () => setQuestion({ title: t(`lab.${id}`), text: t(`lab.${id}.confirm`), run: go }),
   });
   const menu = [
-    saveRunEntry(t('share.save')),
+    saveRunEntry(t('share.savePrivate')),
     item('restart', RotateCcw, restartTask),
     ...(isSingle ? [item('variant', Shuffle, () => startNextVariant(session, task, run))] : []),
     ...(isExam ? [] : [item('giveUp', Eye, () => void submitTask(connect, { givesUp: true }))]),

@@ -1,7 +1,7 @@
 /** Asks the engine to evaluate checks. */
 import { createContext, useContext } from 'react';
 import type { CheckRequest, CheckResult } from '../../../protocol/lab.ts';
-import type { Update } from '../../../protocol/update.ts';
+import { askOnce, askSession } from '../../session/ask-engine.ts';
 import type { DisposableEngine } from '../../session/engine-port.ts';
 import type { Session } from '../../session/session.ts';
 
@@ -16,38 +16,15 @@ export function useConnectEngine(): ConnectEngine {
   return connect;
 }
 
-/** Undefined if the update says nothing about the command. */
-function outcomeOf(update: Update, id: number): readonly CheckResult[] | Error | undefined {
-  if (update.kind === 'lab-checked' && update.id === id) return update.results;
-  if (update.kind === 'broken' || (update.kind === 'refused' && update.id === id))
-    return new Error(update.message);
-  return update.kind === 'started' && update.id > id ? new Error('the engine was restarted') : undefined;
-}
-
 /** Checks the session's current branch at any computed instant. Rejects if the engine fails. */
-export function checkLab(session: Session, request: CheckRequest): Promise<readonly CheckResult[]> {
-  return new Promise((resolve, reject) => {
-    const id = session.ask({ kind: 'check-lab', ...request }, (update) => {
-      const outcome = outcomeOf(update, id);
-      if (outcome instanceof Error) reject(outcome);
-      else if (outcome !== undefined) resolve(outcome);
-      return outcome !== undefined;
-    });
-  });
+export async function checkLab(session: Session, request: CheckRequest): Promise<readonly CheckResult[]> {
+  return (await askSession(session, { kind: 'check-lab', ...request }, 'lab-checked')).results;
 }
 
 /** Checks a request that has a `record`, in a worker of its own. */
-export function checkByReplay(
+export async function checkByReplay(
   connect: ConnectEngine,
   request: CheckRequest,
 ): Promise<readonly CheckResult[]> {
-  const engine = connect();
-  return new Promise<readonly CheckResult[]>((resolve, reject) => {
-    engine.onUpdate((update) => {
-      const outcome = outcomeOf(update, 1);
-      if (outcome instanceof Error) reject(outcome);
-      else if (outcome !== undefined) resolve(outcome);
-    });
-    engine.post({ kind: 'check-lab', id: 1, ...request });
-  }).finally(() => engine.end());
+  return (await askOnce(connect(), { kind: 'check-lab', ...request }, 'lab-checked')).results;
 }

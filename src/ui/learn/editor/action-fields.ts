@@ -8,14 +8,17 @@ import type { DraftStep } from '../../../lessons/format/lesson-draft.ts';
 export function fieldsOfAction(action: Action, on: readonly ActiveFault[]): DraftStep | null {
   switch (action.kind) {
     case 'kubectl': {
-      const { line, session, files } = action;
+      const { line, session, files, omitted, isTyped } = action;
+      const texts = Object.entries(files ?? {}).filter(([name]) => !Object.hasOwn(omitted ?? {}, name));
       const typed = line.startsWith('kubectl ')
         ? { kubectl: line.slice('kubectl '.length) }
         : { terminal: line };
       return {
         ...typed,
         ...(session === 't1' ? {} : { session }),
-        ...(files === undefined ? {} : { files }),
+        ...(files === undefined ? {} : { files: Object.fromEntries(texts) }),
+        ...(omitted && { omitted }),
+        ...(isTyped && { written: true }),
       };
     }
     case 'traffic': {

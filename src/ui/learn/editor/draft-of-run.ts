@@ -362,7 +362,7 @@ function waitFor(durationInUs: number): DraftStep {
 }
 
 /** The act in a person's words, as they stand on its button. */
-function actionLabel(act: DraftStep): string {
+export function actionLabel(act: DraftStep): string {
   const [kind, value] = Object.entries(act)[0] ?? ['', ''];
   const what = Array.isArray(value) ? value.join(', ') : String(value);
   return kind === 'terminal' || kind === 'traffic' ? what : `${kind} ${what}`;
@@ -372,7 +372,7 @@ const ID_MAX = 32;
 /** Steps that every lesson has. */
 const OWN_IDS: ReadonlySet<string> = new Set(['question', 'predict', 'check', 'end']);
 
-function freeId(words: string, taken: ReadonlySet<string>): string {
+export function freeId(words: string, taken: ReadonlySet<string>): string {
   const line = words.replace(/^kubectl /, '').replaceAll(/\s-\S+/g, '');
   const slug = line
     .toLowerCase()

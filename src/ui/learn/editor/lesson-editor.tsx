@@ -197,7 +197,7 @@ function Written({ draft, offers, onChange }: WrittenProps) {
         ))}
       </ol>
       <EditorFooter
-        {...{ name, content }}
+        {...{ name, draft, content }}
         broken={read.problems}
         count={problems.length}
         warningCount={warnings.length + unanswerable.length}

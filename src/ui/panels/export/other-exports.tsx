@@ -6,6 +6,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
 import { storyStepsIn } from '../../storage/export/run-span.ts';
+import type { RunExport } from '../../storage/privacy/export-run.ts';
 import { useSession } from '../../session/hooks.ts';
 import { ImageRow } from './image-row.tsx';
 import { ExportRow } from './export-row.tsx';
@@ -21,9 +22,11 @@ const Storyboard = lazy(async () => ({ default: (await import('./storyboard.tsx'
 const VideoRow = lazy(async () => ({ default: (await import('./video-row.tsx')).VideoRow }));
 
 export function OtherExports({
+  exported,
   onBack,
   onClose,
 }: {
+  readonly exported: RunExport;
   readonly onBack: () => void;
   readonly onClose: () => void;
 }) {
@@ -38,7 +41,7 @@ export function OtherExports({
     );
   return (
     <Sheet open title={t('takeHome.title')} onOpenChange={(open) => !open && onClose()}>
-      <ExportRows run={run} onStoryboard={() => setIsStoryboard(true)} />
+      <ExportRows run={run} exported={exported} onStoryboard={() => setIsStoryboard(true)} />
       <div className={css.foot}>
         <Button look="quiet" icon={ArrowLeft} onClick={onBack}>
           {t('takeHome.back')}
@@ -49,7 +52,13 @@ export function OtherExports({
   );
 }
 
-function ExportRows({ run, onStoryboard }: { readonly run: ExportRun; readonly onStoryboard: () => void }) {
+interface ExportRowsProps {
+  readonly run: ExportRun;
+  readonly exported: RunExport;
+  readonly onStoryboard: () => void;
+}
+
+function ExportRows({ run, exported, onStoryboard }: ExportRowsProps) {
   const t = useText();
   const session = useSession();
   const [problem, setProblem] = useState('');
@@ -80,7 +89,7 @@ function ExportRows({ run, onStoryboard }: { readonly run: ExportRun; readonly o
           <VideoRow {...rows} />
         </Suspense>
         <TranscriptRow {...rows} />
-        <TraceRow {...rows} />
+        <TraceRow {...rows} exported={exported} />
       </ul>
     </>
   );

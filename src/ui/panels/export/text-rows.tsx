@@ -5,6 +5,7 @@ import { TRACE_EVENTS_MAX } from '../../storage/export/chrome-trace.ts';
 import { exportFileName } from '../../storage/export/file-name.ts';
 import { storyStepsIn } from '../../storage/export/run-span.ts';
 import { transcriptOf } from '../../storage/export/transcript.ts';
+import type { RunExport } from '../../storage/privacy/export-run.ts';
 import { useSession } from '../../session/hooks.ts';
 import { exportedSteps } from './exported-steps.ts';
 import { ExportRow, type ExportRowProps } from './export-row.tsx';
@@ -35,12 +36,16 @@ export function TranscriptRow({ run, onProblem }: ExportRowProps) {
   );
 }
 
-export function TraceRow({ run: { title, span }, onProblem }: ExportRowProps) {
+export function TraceRow({
+  run: { title, span },
+  exported,
+  onProblem,
+}: ExportRowProps & { readonly exported: RunExport }) {
   const t = useText();
   const session = useSession();
-  const save = async (): Promise<void> => {
+  const save = (): void => {
     try {
-      const { text, opensAgain } = await traceFile(session, title, span);
+      const { text, opensAgain } = traceFile(session, exported, title, span);
       onProblem(opensAgain ? '' : t('takeHome.trace.bare'));
       saveFile(exportFileName(title, 'trace', span, 'json'), text, 'application/json');
     } catch (error) {
@@ -50,7 +55,7 @@ export function TraceRow({ run: { title, span }, onProblem }: ExportRowProps) {
   };
   return (
     <ExportRow icon={GanttChart} title={t('takeHome.trace')} line={t('takeHome.trace.line')}>
-      <Button icon={Download} onClick={() => void save()} aria-label={`${t('takeHome.trace')}, JSON`}>
+      <Button icon={Download} onClick={save} aria-label={`${t('takeHome.trace')}, JSON`}>
         JSON
       </Button>
     </ExportRow>

@@ -103,12 +103,14 @@ const ACTIONS: Readonly<Record<Action['kind'], Schema<Action>>> = {
       overwrites: flag,
       omitted: v.optional(dictionary(id)),
       executables: v.optional(listUpTo(LIMITS.filesPerFileSystem, string)),
+      isTyped: flag,
       hasEditor: flag,
       downloadKey: v.optional(id),
     }),
-    ({ overwrites, hasEditor, downloadKey, missing, targets, release, ...action }) => ({
+    ({ overwrites, isTyped, hasEditor, downloadKey, missing, targets, release, ...action }) => ({
       ...action,
       ...(overwrites && { overwrites }),
+      ...(isTyped && { isTyped }),
       ...(hasEditor && { hasEditor }),
       ...(downloadKey !== undefined && { downloadKey }),
       ...(missing && { missing }),

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { streamSeed, WordStream } from '../../../base/hashing/random-stream.ts';
 import { testSize } from '../../../base/testing/test-size.ts';
 import { translatorFor } from '../../kit/i18n.ts';
-import { formatRunLink, holdsSecret, parseRunLink, RUN_DEFAULTS, type RunLink } from './run-link.ts';
+import { formatRunLink, parseRunLink, RUN_DEFAULTS, type RunLink } from './run-link.ts';
 import { UnreadableLinkError } from './unreadable-link-error.ts';
 import { encodeHashText } from './url-hash.ts';
 
@@ -97,15 +97,11 @@ describe('limits', () => {
   });
 });
 
-test.each([
-  ['kubectl create secret generic db --from-literal=a=b', true],
-  ['kubectl apply -f - <<EOF\nkind: Secret\nEOF', true],
-  ['echo \'{"kind":"Secret"}\'', true],
-  ['kubectl get secret db', false],
-  ['kubectl create role reader --verb=get --resource=secrets', false],
-])('%j holds a Secret: %s', (text, expected) => {
-  expect(holdsSecret(runOf(text))).toBe(expected);
-  expect(holdsSecret({ ...runOf('ls'), files: { a: text } })).toBe(expected);
+test('a file that is there by name only keeps its size', async () => {
+  const run = { ...runOf('ls -l'), files: { 'a.yaml': 'a: 1' }, omitted: { 'app/.env': 31 } };
+  expect(formatRunLink(run)).toBe('run=ls+-l&file=a.yaml:a:+1&omit=app/.env:31');
+  expect(await parseRunLink(`#${formatRunLink(run)}`)).toEqual(run);
+  await expect(parseRunLink('#run=ls&omit=a:big')).rejects.toMatchObject({ text: { code: 'runLink.size' } });
 });
 
 describe('random links', () => {

@@ -19,6 +19,8 @@ export interface Run {
   readonly commands: readonly string[];
   /** By their paths in the terminal's home directory. */
   readonly files: Readonly<Record<string, string>>;
+  /** The sizes in bytes of files that are there by name only. */
+  readonly omitted?: Readonly<Record<string, number>>;
   readonly preset: string;
   readonly seed: number;
 }
@@ -33,6 +35,7 @@ export interface RunLink extends Run {
 export interface RunParameters extends Partial<Record<(typeof SINGLE)[number], string | undefined>> {
   readonly commands: readonly string[];
   readonly files: readonly (readonly [name: string, text: string])[];
+  readonly omitted?: readonly (readonly [name: string, size: string])[];
 }
 
 /** Published links leave these out, so they never change, even if the Playground's cluster does. */
@@ -44,7 +47,7 @@ export const RUN_LIMITS = { commands: 20, characters: URL_LENGTH_MAX, nodes: 100
 /** Some chat programs cut off a longer link. */
 const PLAIN_LENGTH_MAX = 2000;
 const SINGLE = ['preset', 'seed', 'step', 'lang'] as const;
-const NAMES: readonly string[] = ['run', 'file', ...SINGLE];
+const NAMES: readonly string[] = ['run', 'file', 'omit', ...SINGLE];
 const LOCALES: readonly Locale[] = ['en', 'zh-CN'];
 const FORBIDDEN = /(?![\t\n])[\p{Cc}\p{Cs}\p{Bidi_Control}]/u;
 const QUOTED_LENGTH_MAX = 60;
@@ -111,10 +114,14 @@ const localeOf = (text: string): Locale =>
   LOCALES.find((one) => one === text) ?? refuse('runLink.lang', { value: quoted(text) });
 
 /** Throws an UnreadableLinkError that names the first mistake. Only a link limits how much a run holds. */
-export function readRunParameters({ commands, files, preset, seed, step, lang }: RunParameters): RunLink {
+export function readRunParameters(parameters: RunParameters): RunLink {
+  const { commands, files, omitted = [], preset, seed, step, lang } = parameters;
+  const sizes = new Map(omitted.map(([name, size]) => [name, numberOf(size, /^\d{1,15}$/, 'runLink.size')]));
+  const all = Object.entries(filesOf([...files, ...omitted]));
   return {
     commands: commandsOf(commands),
-    files: filesOf(files),
+    files: Object.fromEntries(all.filter(([name]) => !sizes.has(name))),
+    ...(sizes.size > 0 && { omitted: Object.fromEntries(sizes) }),
     preset: preset === undefined ? RUN_DEFAULTS.preset : presetOf(preset),
     seed: seed === undefined ? RUN_DEFAULTS.seed : numberOf(seed, /^-?\d{1,15}$/, 'runLink.seed'),
     ...(step !== undefined && { step: numberOf(step, /^[1-9]\d{0,3}$/, 'runLink.step') }),
@@ -129,9 +136,13 @@ const encoded = (text: string): string =>
     .replaceAll(/[()'!*]|[.,:]$/g, (sign) => `%${codeOf(sign).slice(-2)}`)
     .replaceAll('%20', '+');
 
+export function checkCommandCount(n: number): void {
+  if (n > RUN_LIMITS.commands) refuse('runLink.commands', { n, most: RUN_LIMITS.commands });
+}
+
 function checkSize(commandCount: number, length: number): void {
-  const { commands, characters } = RUN_LIMITS;
-  if (commandCount > commands) refuse('runLink.commands', { n: commandCount, most: commands });
+  const { characters } = RUN_LIMITS;
+  checkCommandCount(commandCount);
   if (length > characters) refuse('runLink.long', { length, most: characters });
 }
 
@@ -139,10 +150,19 @@ function checkSize(commandCount: number, length: number): void {
  * The part of an address after `#`. A long one is compressed into the `v1.` form, by a library whose output is
  * the same everywhere. Throws an UnreadableLinkError if the run is too large.
  */
-export function formatRunLink({ commands, files, preset, seed, step, locale }: RunLink): string {
+export function formatRunLink({
+  commands,
+  files,
+  omitted = {},
+  preset,
+  seed,
+  step,
+  locale,
+}: RunLink): string {
   const plain = [
     ...commands.map((command) => `run=${encoded(command)}`),
     ...Object.entries(files).map(([name, text]) => `file=${encoded(`${name}:${text}`)}`),
+    ...Object.entries(omitted).map(([name, size]) => `omit=${encoded(`${name}:${size}`)}`),
     preset !== RUN_DEFAULTS.preset && `preset=${preset}`,
     seed !== RUN_DEFAULTS.seed && `seed=${seed}`,
     step !== undefined && `step=${step}`,
@@ -191,20 +211,6 @@ export async function parseRunLink(hash: string): Promise<RunLink | null> {
     ...Object.fromEntries(single),
     commands: all('run'),
     files: all('file').map(fileOf),
+    omitted: all('omit').map(fileOf),
   });
 }
-
-/** Whoever gets the link can read the Secret, so its author needs a warning. */
-export const holdsSecret = ({ commands, files }: Run): boolean =>
-  [...commands, ...Object.values(files)].some((text) =>
-    /\bcreate\b.* secrets? |\bpatch\b.* secrets?[ /]|\bkind["']?: *["']?Secret\b|\bsecretGenerator:/.test(
-      text,
-    ),
-  );
-
-const textsIn = (value: unknown): readonly string[] =>
-  typeof value === 'string' ? [value] : Object.values(value ?? {}).flatMap(textsIn);
-
-/** A share link has every action, including what was saved in an editor or downloaded. */
-export const journalHoldsSecret = (journal: readonly unknown[]): boolean =>
-  holdsSecret({ ...RUN_DEFAULTS, commands: textsIn(journal), files: {} });

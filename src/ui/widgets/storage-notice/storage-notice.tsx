@@ -39,7 +39,7 @@ export function StorageNotice({ work, onSave }: Props) {
     <section className={css.notice} aria-label={t('storage.temporary.label')} data-storage-notice>
       <p role="status">{t('storage.temporary')}</p>
       <Button size="small" icon={Download} onClick={onSave}>
-        {t('share.save')}
+        {t(work === 'lessons' ? 'share.save' : 'share.savePrivate')}
       </Button>
       <IconButton
         icon={X}

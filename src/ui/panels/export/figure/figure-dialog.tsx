@@ -1,21 +1,21 @@
 /** The Export dialog's first page: a figure of what is on screen, or of the latest command. */
 import '../../../storage/export/texts.ts';
 import { X } from 'lucide-react';
-import { useCallback, useMemo, useState } from 'react';
+import { type ReactNode, useCallback, useMemo, useState } from 'react';
 import type { Figure } from '../../../figure/figure.ts';
 import { type Look, THEMES } from '../../../figure/svg-document.ts';
 import { Button, IconButton } from '../../../kit/button.tsx';
 import { type Locale, useText } from '../../../kit/i18n.ts';
 import { Sheet } from '../../../kit/sheet.tsx';
 import { SegmentedControl, type TabEntry } from '../../../kit/tabs.tsx';
-import { useSession } from '../../../session/hooks.ts';
 import { draw } from './draw.ts';
 import css from './figure-dialog.module.css';
 import { FigureResult } from './figure-result.tsx';
 import { FormatList } from './format-list.tsx';
 import { type Format, offersOf } from './offers.ts';
+import type { ExportedRun } from './rerun.ts';
 import { useLink } from './use-link.ts';
-import { useResult } from './use-result.ts';
+import { useResult } from '../../../widgets/use-result.ts';
 
 const LANGUAGES: readonly Locale[] = ['en', 'zh-CN'];
 
@@ -44,16 +44,22 @@ function Setting<Id extends string>({ isDisabled, ...control }: SettingProps<Id>
 }
 
 interface FigureDialogProps {
+  /** Undefined until it is known what the export may hold. */
+  readonly run: ExportedRun | undefined;
+  /** The list of what it holds. */
+  readonly children: ReactNode;
   /** Empty if the run is too long for a link, and undefined until that is known. */
   readonly shareLink: string | undefined;
   readonly onOthers: () => void;
   readonly onClose: () => void;
 }
 
-export function FigureDialog({ shareLink, onOthers, onClose }: FigureDialogProps) {
+export function FigureDialog({ run, shareLink, onOthers, onClose, children }: FigureDialogProps) {
   const t = useText();
-  const session = useSession();
-  const { value: offers, error } = useResult(useCallback(() => offersOf(session), [session]));
+  const session = run?.session;
+  const { value: offers, error } = useResult(
+    useCallback(async () => session && offersOf(session), [session]),
+  );
   const [chosen, setFormat] = useState<Format>();
   const [theme, setTheme] = useState<Look['theme']>('auto');
   const [language, setLanguage] = useState(t.locale);
@@ -67,7 +73,7 @@ export function FigureDialog({ shareLink, onOthers, onClose }: FigureDialogProps
   const drawn = useResult(
     useCallback(async (signal: AbortSignal) => choice && draw(choice, signal), [choice]),
   );
-  const link = useLink(offers?.mermaid?.action?.atUs, drawn.value?.choice, shareLink);
+  const link = useLink(run, offers?.mermaid?.action?.atUs, drawn.value?.choice, shareLink);
   return (
     <Sheet open bare title={t('takeHome.title')} onOpenChange={(open) => !open && onClose()}>
       <div ref={takeFocus} className={css.dialog} tabIndex={-1}>
@@ -93,8 +99,14 @@ export function FigureDialog({ shareLink, onOthers, onClose }: FigureDialogProps
             onChange={setLanguage}
           />
         </div>
-        <FigureResult format={format} drawing={drawn.value} error={error ?? drawn.error} link={link}>
-          <Button look="quiet" className={css.others} onClick={onOthers}>
+        <FigureResult
+          format={format}
+          drawing={drawn.value}
+          error={error ?? drawn.error}
+          link={link}
+          contents={children}
+        >
+          <Button look="quiet" className={css.others} disabled={!run} onClick={onOthers}>
             {t('takeHome.figure.others')}
           </Button>
         </FigureResult>

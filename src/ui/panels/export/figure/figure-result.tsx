@@ -12,7 +12,7 @@ import { type Choice, draw, type Drawing, markdownOf } from './draw.ts';
 import css from './figure-dialog.module.css';
 import type { Format } from './offers.ts';
 import type { FigureLink } from './use-link.ts';
-import { messageOf } from './use-result.ts';
+import { messageOf } from '../../../widgets/use-result.ts';
 
 type Extension = 'svg' | 'png';
 
@@ -51,11 +51,7 @@ function Preview({
 
 function Warnings({ problem, link }: { readonly problem: string; readonly link: FigureLink }) {
   const t = useText();
-  const texts = [
-    problem,
-    link.hasSecret && t('share.secret'),
-    link.address === '' && t('takeHome.figure.noLink'),
-  ].filter(Boolean);
+  const texts = [problem, link.address === '' && t('takeHome.figure.noLink')].filter(Boolean);
   return (
     texts.length > 0 && (
       <p className={css.warning} role="alert">
@@ -76,17 +72,19 @@ interface FigureResultProps {
   readonly drawing: Drawing | undefined;
   readonly error: string | undefined;
   readonly link: FigureLink;
+  /** What the export holds. */
+  readonly contents: ReactNode;
   /** The first button of the footer. */
   readonly children: ReactNode;
 }
 
-export function FigureResult({ format, drawing, error, link, children }: FigureResultProps) {
+export function FigureResult({ format, drawing, error, link, contents, children }: FigureResultProps) {
   const t = useText();
   const pageTheme = useSessionState((state) => state.theme);
   const [saved, setSaved] = useState<Extension>('svg');
   const [copied, setCopied] = useState<string>();
   const [failed, setFailed] = useState<{ readonly drawing: Drawing | undefined; readonly text: string }>();
-  const { address, hasSecret } = link;
+  const { address } = link;
   const [isText, extensions] = [format === 'mermaid', EXTENSIONS[format]];
   // The Markdown names the file that was saved last.
   const extension = extensions.includes(saved) ? saved : 'svg';
@@ -125,6 +123,7 @@ export function FigureResult({ format, drawing, error, link, children }: FigureR
         />
         <LocalLinkNote link={link} />
       </div>
+      <div className={css.contents}>{contents}</div>
       <div className={css.footer}>
         {children}
         <p className={css.hint}>
@@ -149,9 +148,7 @@ export function FigureResult({ format, drawing, error, link, children }: FigureR
           disabled={markdown === ''}
           onClick={() => void copy()}
         >
-          <span aria-live="polite">
-            {t(copied === markdown ? 'share.copied' : `takeHome.figure.${hasSecret ? 'copyAnyway' : 'copy'}`)}
-          </span>
+          <span aria-live="polite">{t(copied === markdown ? 'share.copied' : 'takeHome.figure.copy')}</span>
         </Button>
       </div>
     </>

@@ -2,7 +2,7 @@
 import type { JournalEntry } from '../../../../protocol/action.ts';
 import { TEMP_DIRECTORY } from '../../../../protocol/editable-files.ts';
 import { UPLOAD } from '../../../../protocol/terminal.ts';
-import type { Run } from '../../../storage/link/run-link.ts';
+import type { Run, RunParameters } from '../../../storage/link/run-link.ts';
 import { commandsIn } from '../../../trace/terminal-commands.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 
@@ -24,19 +24,27 @@ export function commandsUpTo(
   journal: readonly JournalEntry[],
   trace: TraceWindow,
   atUs: number,
-): Pick<Run, 'commands' | 'files'> | undefined {
+): Pick<RunParameters, 'commands' | 'files' | 'omitted'> | undefined {
   const [commands, files] = [[] as string[], {} as Record<string, string>];
+  const omitted = new Map<string, string>();
   const entries = journal.filter((entry) => entry.atUs <= atUs && entry.action.kind !== 'interrupt');
   for (const entry of entries) {
     const { action } = entry;
     if (action.kind !== 'kubectl') return undefined;
     const { session, line } = action;
-    Object.assign(files, action.files);
+    for (const [name, text] of Object.entries(action.files ?? {})) {
+      const size = action.omitted?.[name];
+      files[name] = text;
+      if (size === undefined) omitted.delete(name);
+      else omitted.set(name, String(size));
+    }
     const isNeeded =
       entry === entries.at(-1) || !(ONLY_READS.test(line) || hasFailed(trace, session, entry.atUs));
     if (session !== UPLOAD && isNeeded) commands.push(line);
   }
-  return withoutTempDirectory({ commands, files });
+  const moved = withoutTempDirectory({ commands, files });
+  const included = Object.entries(moved.files).filter(([name]) => !omitted.has(name));
+  return { commands: moved.commands, files: included, omitted: [...omitted] };
 }
 
 /** `kubectl edit` leaves its file in /tmp, and a link's files must be in the home directory. */

@@ -5,11 +5,11 @@ import type { RosterEntry } from '../../../../protocol/update.ts';
 import type { FigureStep } from '../../../figure/figure.ts';
 import { ordersOf } from '../../../figure/play-run.ts';
 import { translatorFor } from '../../../kit/i18n.ts';
-import { branchRecord } from '../../../session/current-moment.ts';
 import type { NewCommand } from '../../../session/engine-connection.ts';
 import type { EnginePort } from '../../../session/engine-port.ts';
 import type { Session } from '../../../session/session.ts';
 import { formatRunLink, readRunParameters, type Run } from '../../../storage/link/run-link.ts';
+import type { RunExport } from '../../../storage/privacy/export-run.ts';
 import { TraceWindow } from '../../../trace/trace-window.ts';
 import { type Choice, indexOf, pause } from './draw.ts';
 import { commandsUpTo } from './journal-run.ts';
@@ -17,6 +17,12 @@ import { captionsOf, wordsOf } from './same-story.ts';
 import { actionSubject, type Subject } from './subject.ts';
 
 const EVENTS_MAX = 20_000;
+
+export interface ExportedRun {
+  readonly exported: RunExport;
+  /** It plays the exported journal. */
+  readonly session: Session;
+}
 
 export interface Rerun {
   readonly run: Run;
@@ -50,14 +56,14 @@ async function play(engine: Pick<EnginePort, 'post' | 'onUpdate'>, run: Run): Pr
 
 /** Rejects if the commands do not fit into a link, or one of the setup fails. */
 export async function rerunOf(
-  session: Session,
+  { session, exported }: ExportedRun,
   atUs: number,
   signal: AbortSignal,
 ): Promise<Rerun | undefined> {
-  const { journal, preset, seed } = await branchRecord(session);
+  const { journal, preset, seed } = exported.record;
   const typed = commandsUpTo(journal, session.wholeTrace, atUs);
   if (typed === undefined) return undefined;
-  const run = readRunParameters({ ...typed, files: Object.entries(typed.files), preset, seed: String(seed) });
+  const run = readRunParameters({ ...typed, preset, seed: String(seed) });
   // It throws for a run that is too large, which is then not worth playing.
   formatRunLink(run);
   signal.throwIfAborted();

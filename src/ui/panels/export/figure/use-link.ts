@@ -1,36 +1,29 @@
 /** The link of a figure: a `#run=` link once that is known to tell the same story, and else the share link. */
-import { useCallback, useMemo } from 'react';
-import { useSession, useSessionState } from '../../../session/hooks.ts';
-import { holdsSecret, journalHoldsSecret } from '../../../storage/link/run-link.ts';
+import { useCallback } from 'react';
 import type { Choice } from './draw.ts';
-import { rerunOf, runLinkFor } from './rerun.ts';
-import { useResult } from './use-result.ts';
+import { type ExportedRun, rerunOf, runLinkFor } from './rerun.ts';
+import { useResult } from '../../../widgets/use-result.ts';
 
 export interface FigureLink {
   /** Empty if the run is too long for a link, and undefined until that is known. */
   readonly address: string | undefined;
-  readonly hasSecret: boolean;
   /** A `#run=` link may yet replace it. */
   readonly isPending: boolean;
 }
 
 /** `commandUs` is the time of the latest command, and `choice` what has been drawn. */
 export function useLink(
+  run: ExportedRun | undefined,
   commandUs: number | undefined,
   choice: Choice | undefined,
   shareLink: string | undefined,
 ): FigureLink {
-  const session = useSession();
-  const journal = useSessionState(
-    ({ branches, branch }) => branches.find(({ id }) => id === branch)?.journal,
-  );
-  const hasSecret = useMemo(() => journalHoldsSecret(journal ?? []), [journal]);
   // A failure only means that the share link stays.
   const { value: rerun, isPending } = useResult(
     useCallback(
       async (signal: AbortSignal) =>
-        commandUs === undefined ? undefined : rerunOf(session, commandUs, signal),
-      [session, commandUs],
+        run && commandUs !== undefined ? rerunOf(run, commandUs, signal) : undefined,
+      [run, commandUs],
     ),
   );
   const runLink = useResult(
@@ -40,10 +33,6 @@ export function useLink(
     ),
   );
   return rerun && runLink.value
-    ? { address: runLink.value, hasSecret: holdsSecret(rerun.run), isPending: false }
-    : {
-        address: shareLink,
-        hasSecret: hasSecret && shareLink !== '',
-        isPending: isPending || runLink.isPending,
-      };
+    ? { address: runLink.value, isPending: false }
+    : { address: shareLink, isPending: isPending || runLink.isPending };
 }

@@ -4,12 +4,12 @@ import type { Session } from '../../ui/session/session.ts';
 import { UnreadableLinkError } from '../../ui/storage/link/unreadable-link-error.ts';
 import { encodeMomentFile } from '../../ui/storage/link/url-hash.ts';
 
-export const MOMENT_FILE_NAME = 'kube-orrery-moment.json';
+const FILE_NAME = 'kube-orrery-private-copy.json';
 
-/** Saves the current branch. For a run that is past a limit, the share dialog opens and says which. */
-export async function saveMomentFile(session: Session): Promise<void> {
+/** Saves the current branch with all its files and credentials. For a run that is past a limit, the share dialog opens and says which. */
+export async function savePrivateCopy(session: Session): Promise<void> {
   try {
-    saveFile(MOMENT_FILE_NAME, encodeMomentFile(await currentMomentRecord(session)), 'application/json');
+    saveFile(FILE_NAME, encodeMomentFile(await currentMomentRecord(session)), 'application/json');
   } catch (error) {
     if (!(error instanceof UnreadableLinkError)) throw error;
     session.set({ overlay: 'share' });
