@@ -9,7 +9,7 @@ const MODULE_ID = '\0release';
 
 /** The code that decides how a run goes. */
 const ENGINE_FILE =
-  /^src\/(base|kube|protocol|scheduling\/(config|framework)|engine|host\/(worker|experiment|preview))\/.*\.(ts|json)$/;
+  /^src\/(base|kube|protocol|scheduling\/(config|framework)|engine|host\/(worker|experiment|preview|survey))\/.*\.(ts|json)$/;
 /** The code that reads, checks and scores a lab. Labs share their action format with lessons, and one rule with the diagnosis. */
 const GRADING_FILE =
   /^src\/((host\/(grader|fault-test)|labs|lessons\/format)\/.*|lessons\/course-app(-template)?|diagnosis\/rules\/network\/policy-verdict)\.ts$/;

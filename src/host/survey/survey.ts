@@ -25,11 +25,14 @@ class Surveyor {
   readonly #secrets: StoredSecret[] = [];
   readonly #terms = new Set<string>();
   readonly #tokenSeenAtUs = new Map<string, number>();
-  #place = 0;
+  #place: number;
 
   constructor(branches: Branches) {
     this.#branches = branches;
     for (const [key, object] of branches.world.objects) this.#noteObject(key, object, 0);
+    const { trace } = branches.current.timeline.simulator;
+    for (const { key, object, atUs } of trace.objectWrites()) this.#noteObject(key, object, atUs);
+    this.#place = trace.size;
   }
 
   get result(): RunSurvey {
@@ -98,7 +101,7 @@ class Surveyor {
   }
 }
 
-/** `branches` must be new. */
+/** Nothing may have been done on `branches`. */
 export function surveyRun(branches: Branches, request: SurveyRequest): RunSurvey {
   const surveyor = new Surveyor(branches);
   observingReads(

@@ -10,6 +10,7 @@ import {
 import type { Command, Prefetch } from '../../protocol/command.ts';
 import type { FixTrialRequest } from '../../protocol/fix-trial.ts';
 import { isStudentAction } from '../../protocol/lab.ts';
+import type { SurveyRequest } from '../../protocol/run-survey.ts';
 import type { Text } from '../../protocol/text.ts';
 import type { TraceUpdate, Update } from '../../protocol/update.ts';
 import { describeEvent } from '../../engine/inspect/event-detail.ts';
@@ -150,7 +151,7 @@ export class SessionHost {
       case 'check-lab':
         return this.checkLab(command);
       case 'survey': {
-        const survey = surveyRun(this.newBranches(command.record), command);
+        const survey = surveyRun(this.branchesFor(command.record), command);
         return this.post({ kind: 'survey', id: command.id, survey });
       }
       case 'act':
@@ -382,6 +383,16 @@ export class SessionHost {
       (isUntouched ? this.booted?.(record.preset, record.seed) : undefined) ??
       this.newBranches(record);
     return this.snapshots.restore(snapshot, record, this.branches);
+  }
+
+  /** For a replay beside the session, which has often booted the same cluster already. */
+  private branchesFor(record: SurveyRequest['record']): Branches {
+    const { preset, seed, journal } = record;
+    if (journal.some(({ atUs }) => atUs < BOOT_UNTIL_US)) return this.newBranches(record);
+    const { world, booted } = this.branches ?? {};
+    return world && booted && jsonEqual(this.world, { seed, preset })
+      ? new Branches(world, this.limits, forkRecorded(booted, BOOT_UNTIL_US))
+      : (this.booted?.(preset, seed) ?? this.newBranches(record));
   }
 
   private newBranches(record: Pick<SessionRecord, 'seed' | 'preset'>): Branches {
