@@ -232,3 +232,16 @@ test('a hand-in asks before a placeholder lowers its score, and not about the va
   await page.getByRole('checkbox', { name: /secret\/own/ }).click();
   expect((await gradeHandIn(assignment, await download(page, 'Save as file'))).graded.grade.score).toBe(100);
 });
+
+test('the preview of a draft is no published lesson, so its link has placeholders too', async () => {
+  const page = await openPaused();
+  await runAndAdvance(page, 'kubectl create secret generic db --from-literal=a=zq81xk3f', 3 * SECOND_IN_US);
+  await open(page, 'lesson-maker');
+  await button(page, 'Create from this session').click();
+  for (const name of ['Title', 'Subtitle', 'Caption'])
+    await page.getByRole('textbox', { name, exact: true }).last().fill('Text');
+  await button(page, 'Preview').click();
+  await page.eventually(() => page.session.state.place.kind).toBe('lesson');
+  await runAndAdvance(page, 'kubectl create secret generic db --from-literal=a=zq81xk3f', 3 * SECOND_IN_US);
+  expect(leaksIn({ link: await shareLink(page) }, ['zq81xk3f'])).toEqual([]);
+});

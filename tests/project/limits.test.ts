@@ -44,6 +44,11 @@ const REGEXP_CALLS = {
   'ui/search/tokens.ts': 2,
   'ui/storage/link/base32.ts': 1,
   'ui/storage/link/moment-in-trace.ts': 1,
+  'ui/storage/privacy/base64-runs.ts': 2,
+  'ui/storage/privacy/credentials.ts': 1,
+  'ui/storage/privacy/find-values.ts': 2,
+  // A credential is escaped, so it is text and no pattern.
+  'ui/storage/privacy/value-pattern.ts': 2,
   'ui/widgets/objects/short-name.ts': 1,
 };
 

@@ -143,6 +143,7 @@ describe('a credential', () => {
 
   test.each([
     'docker login -u me -p zq7x81kd',
+    'echo "zq7x81kd" | docker login -u me --password-stdin',
     'kubectl create secret generic db --dry-run=client --from-literal=a=zq7x81kd',
     'helm install db orrery/redis --set replicas=1,auth.password=zq7x81kd',
     'A=zq7x81kd; kubectl create secret generic db --from-literal=a=x-$A-y',
@@ -208,6 +209,47 @@ test('a file that is read and not private stays whole', () => {
   const files = { '.gitignore': '*.yaml\n', 'k8s/.gitignore': '!a.yaml\n', 'k8s/a.yaml': manifest };
   const exported = exportOf([upload(files), 'kubectl apply -f k8s']);
   expect([filesOf(exported)['k8s/a.yaml'], exported.credentials]).toEqual([manifest, []]);
+});
+
+test.each([
+  ['URL=postgres://app:zq7x81kd@${HOST}:5432/app', 'URL=postgres://app:redacted-1@${HOST}:5432/app'],
+  ['URL=postgres://$DB_USER:$DB_PASSWORD@db/shop', 'URL=postgres://$DB_USER:$DB_PASSWORD@db/shop'],
+  ["SECRET_KEY='k3$(9x!v{{2m'", "SECRET_KEY='redacted-1'"],
+  ['PASSWORD=${GIVEN:-zq7x81kd}', 'PASSWORD=${GIVEN:-redacted-1}'],
+  ["PW='$UPER_SECRET'", "PW='redacted-1'"],
+  ['JWT_SECRET=secret', 'JWT_SECRET=redacted-1'],
+  ['MOTD="Welcome to\nthe shop"', 'MOTD="redacted-1"'],
+  ['TIMEOUT=125s\nFORMAT=json', 'TIMEOUT=125s\nFORMAT=json'],
+])('an env file with %j gets %j', (text, expected) => {
+  expect(filesOf(exportOf([upload({ '.env_prod': `${text}\n` }), 'cat .env_prod']))['.env_prod']).toBe(
+    `${expected}\n`,
+  );
+});
+
+test("an env file's setting that an ordinary file has too stays in both", () => {
+  const files = { '.env': 'DRIVER=express\nPASSWORD="zq7x81kd"\n', 'a.js': 'require("express")\n' };
+  const exported = exportOf([upload(files), 'cat a.js; kubectl create configmap a --from-env-file=.env']);
+  expect(filesOf(exported)).toEqual({ ...files, '.env': 'DRIVER=express\nPASSWORD="redacted-1"\n' });
+});
+
+test('an unread env file has its credentials replaced elsewhere, and its settings only once it is selected', () => {
+  const steps = [
+    upload({ '.env': 'TITLE=Hello\nCITY=Paris\nDSN=host=db password=zq7x81kd\n' }),
+    'echo Hello zq7x81kd',
+  ];
+  expect(linesOf(exportOf(steps))[1]).toBe('echo Hello redacted-1');
+  expect(filesOf(exportOf(steps, { files: ['.env'], credentials: [] }))['.env']).not.toMatch(/Paris|zq/);
+});
+
+test("a client's password is replaced with the server's, and a Secret's file changes no other file", () => {
+  const conf = 'server {\n  listen 80;\n}\n';
+  const exported = exportOf([
+    upload({ 'a.conf': `${conf}password zq7x81kd;\n`, 'b.conf': conf }),
+    'kubectl create secret generic a --from-file=a.conf --from-literal=ROOT_PASSWORD=password; cat b.conf',
+    'echo mysql -uroot -ppassword',
+  ]);
+  expect(filesOf(exported)).toEqual({ 'a.conf': `${conf}redacted-1\n`, 'b.conf': conf });
+  expect(linesOf(exported).slice(1).join()).toMatch(/PASSWORD=redacted-2;.*-predacted-2$/);
 });
 
 test('an ordinary file loses only a private key, also one in base64', () => {

@@ -25,6 +25,8 @@ export interface CredentialSource {
 export interface Credential {
   readonly value: string;
   readonly isBase64: boolean;
+  /** Neither its key nor its form suggests a credential. */
+  readonly isOrdinary: boolean;
   readonly reach: Reach;
   readonly pattern: ValuePattern;
   readonly keys: ReadonlySet<string>;
@@ -48,6 +50,7 @@ export interface Evidence {
 
 const COMMANDS: CredentialSource = { name: 'commands', kind: 'commands' };
 const REACHES: readonly Reach[] = ['key', 'word', 'anywhere'];
+const QUANTITY_WITH_UNIT = /^\d{1,5}(?:\.\d+)?(?:[smhd]|ms|[KMGT]i?)$/;
 const PART_LENGTH_MIN = 6;
 /** Booleans, punctuation, a placeholder, and the sample PIN of our own lesson. */
 const NO_CREDENTIAL = /^(?:true|false|[\s!-/:-@[-`{-~]{0,3}|redacted-\d+|1234)$/;
@@ -98,21 +101,31 @@ function candidatesOf({ texts, survey, reasonOf }: Evidence): readonly Candidate
 
 const isPasswordKey = (key: string): boolean => new RegExp(`${PASSWORD_KEY}$`).test(key);
 
-/** Undefined for a setting, such as a port, `true` or the name of a Service. */
-function reachOf({ key, value, source }: Candidate, vocabulary: Vocabulary): Reach | undefined {
-  if (NO_CREDENTIAL.test(value)) return undefined;
-  const isRandom = looksRandom(value);
+const URL_WITH_HOST = /^\w+:\/\/(?:\S*@)?([^\s/:]+)(?::\d+)?(?:\/[a-z_/-]*)?$/;
+
+/** An address in the cluster counts as known, because it keeps its meaning when only its password is replaced. */
+function isKnown({ key, value, source }: Candidate, vocabulary: Vocabulary): boolean {
+  const [, host] = URL_WITH_HOST.exec(value) ?? [];
+  if (host !== undefined) return vocabulary.knows(host);
+  // A credential may have ended up in an object's label or field.
   const isSecret = isSecretKey(key) || source.kind === 'secret';
-  // An address keeps its meaning when only its password is replaced.
-  const withoutPassword = value.replace(/^\w+:\/\/(?:\S*@)?([^\s/:]+)(?::\d+)?(?:\/[a-z_/-]*)?$/, '$1');
-  if (
-    vocabulary.knows(withoutPassword) &&
-    !(isSecret && looksRandom(withoutPassword) && withoutPassword === value)
-  )
-    return isPasswordKey(key) ? 'key' : undefined;
-  if (value.length < 4 || /^\d{1,5}$/.test(value)) return isSecret && !/port/i.test(key) ? 'key' : undefined;
-  const isOrdinary = value.length < 8 || /^(?:[a-z]{1,11}|\d+)$/.test(value);
-  return isOrdinary && !isRandom ? 'word' : 'anywhere';
+  return vocabulary.knows(value) && !(isSecret && looksRandom(value));
+}
+
+/** `TLS_SECRET`, or a field of another kind of file, may refer to a credential and not hold one. */
+const holdsCredential = ({ key, value, source }: Candidate, vocabulary: Vocabulary): boolean =>
+  isPasswordKey(key) ||
+  (isSecretKey(key) && ['env', 'secret'].includes(source.kind) && !vocabulary.isName(value));
+
+/** Undefined for a setting, such as a port, `true` or the name of a Service. */
+function reachOf(candidate: Candidate, vocabulary: Vocabulary): Reach | undefined {
+  const { key, value, source } = candidate;
+  if (NO_CREDENTIAL.test(value) || (QUANTITY_WITH_UNIT.test(value) && !isSecretKey(key))) return undefined;
+  if (isKnown(candidate, vocabulary)) return holdsCredential(candidate, vocabulary) ? 'key' : undefined;
+  const isSecret = isSecretKey(key) || (source.kind === 'secret' && !/port/i.test(key));
+  if (value.length < 4 || /^\d{1,5}$/.test(value)) return isSecret ? 'key' : undefined;
+  const isShort = value.length < 8 || /^(?:[a-z]{1,11}|\d+)$/.test(value);
+  return isShort && !looksRandom(value) ? 'word' : 'anywhere';
 }
 
 class Origins {
@@ -123,7 +136,13 @@ class Origins {
   constructor({ texts, published, survey }: Evidence, candidates: readonly Candidate[]) {
     this.#texts = texts.map((one) => ({ ...one, text: withDecoded(one.text) }));
     this.#published = withDecoded(published.join('\n'));
-    this.#seenAtUs = new Map(survey.tokenSeenAtUs);
+    // A kubeconfig has its keys in base64.
+    const seen = survey.tokenSeenAtUs.flatMap(([token, atUs]) =>
+      withDecoded(token)
+        .split('\n')
+        .map((line) => [line, atUs] as const),
+    );
+    this.#seenAtUs = new Map(seen.toReversed());
     for (const { value, seenAtUs = Infinity } of candidates) {
       const token = firstLineOf(value);
       this.#seenAtUs.set(token, Math.min(seenAtUs, this.#seenAtUs.get(token) ?? Infinity));
@@ -148,6 +167,10 @@ function merged(candidate: Candidate, reach: Reach, known: Credential | undefine
   return {
     value,
     isBase64: isBase64 || known?.isBase64 === true,
+    isOrdinary:
+      (known?.isOrdinary ?? true) &&
+      !isSecretKey(key) &&
+      /^[A-Z]?[a-z]{1,11}(?:[ -][A-Z]?[a-z]{1,11})*$|^[\d.]+$/.test(value),
     reach: widest,
     pattern: new ValuePattern(value, widest),
     keys: new Set([...(known?.keys ?? []), key]),

@@ -5,7 +5,7 @@ import type { Action, JournalEntry } from '../../../protocol/action.ts';
 import { versionOf } from '../../../protocol/editable-files.ts';
 import type { RunSurvey, SurveyRequest } from '../../../protocol/run-survey.ts';
 import { isLabSession, relativeToHome, UPLOAD } from '../../../protocol/terminal.ts';
-import { mapStrings, mapTexts, stringsIn, textsOf } from './action-texts.ts';
+import { mapStrings, mapTexts, stringsIn, textsOf, type UserText } from './action-texts.ts';
 import { type Credential, credentialsOf, type CredentialSource } from './credentials.ts';
 import { Placeholders } from './placeholders.ts';
 import { hasEnvSyntax, isArchive, isParsed, ignoreRulesOf, privateReasonOf } from './private-files.ts';
@@ -82,18 +82,28 @@ const reviewOf = memoizeByIdentity(
     const isIgnoredHere = ignoreRulesOf(texts);
     const isIgnored = (path: string) => ignoredPaths.includes(path) || isIgnoredHere(path);
     const reasonOf = (path: string, text: string) => privateReasonOf(path, text, isIgnored(path));
-    const vocabulary = new Vocabulary([...survey.terms, ...texts.flatMap(({ path }) => path ?? [])]);
+    const terms = [...survey.terms, ...texts.flatMap(({ path }) => path ?? [])];
+    const vocabulary = new Vocabulary(terms);
     const openedPaths = journal.flatMap(({ action }) =>
       isOpened(action) ? Object.keys(action.files ?? {}) : [],
     );
+    const [opened, read] = [new Set(openedPaths.map(relativeToHome)), new Set(survey.readVersions)];
+    const used = texts.filter(
+      ({ path, text }) => path === undefined || !opened.has(path) || read.has(versionOf(text)),
+    );
+    const isPublic = ({ path, text }: UserText) => path === undefined || reasonOf(path, text) === undefined;
+    let publicWords: Vocabulary | undefined;
     return {
       texts,
       reasonOf,
-      vocabulary,
+      usedPaths: new Set(used.map(({ path }) => path)),
+      // What the export's other texts say is no secret in a private file either.
+      publicWords: () =>
+        (publicWords ??= new Vocabulary([...terms, ...used.filter(isPublic).map(({ text }) => text)])),
       credentials: credentialsOf({ texts, published, survey, reasonOf, vocabulary }),
       published: new Set(published),
-      read: new Set(survey.readVersions),
-      opened: new Set(openedPaths.map(relativeToHome)),
+      read,
+      opened,
     };
   },
 );
@@ -109,10 +119,17 @@ class Exporter {
   constructor(run: SurveyedRun, choices: ExportChoices) {
     this.#review = reviewOf(run);
     this.#choices = choices;
-    const { credentials, vocabulary, texts } = this.#review;
+    const { publicWords, texts, opened, usedPaths } = this.#review;
+    const isLeftOut = ({ name }: CredentialSource) =>
+      opened.has(name) && !usedPaths.has(name) && !choices.files.includes(name);
+    // Such as `DRIVER=express`: its file stays behind, or an ordinary file has the word too.
+    const isSetting = ({ isOrdinary, sources, value }: Credential) =>
+      isOrdinary &&
+      sources.every((source) => isLeftOut(source) || (source.kind === 'env' && publicWords().knows(value)));
+    const credentials = this.#review.credentials.filter((credential) => !isSetting(credential));
     const isAllowed = (credential: Credential) => this.#isAllowed(credential);
     const all = texts.map(({ text }) => text);
-    this.#placeholders = new Placeholders(credentials, isAllowed, vocabulary, all);
+    this.#placeholders = new Placeholders(credentials, isAllowed, publicWords, all);
   }
 
   export(record: SurveyedRun['record']): RunExport {

@@ -2,6 +2,7 @@
 import { isMap, isScalar, isSeq, parseAllDocuments, visit, type YAMLMap } from 'yaml';
 import { textOfBase64 } from '../../../base/encoding/base64.ts';
 import { isPrintable, withDecoded } from './base64-runs.ts';
+import { looksRandom } from './vocabulary.ts';
 
 export interface FoundValue {
   /** The name of its variable, field or file. */
@@ -17,7 +18,7 @@ export interface SecretValues {
 }
 
 export const isSecretKey = (key: string): boolean =>
-  /(?:pass(?:word|wd|phrase)?|pwd|pin|secret|token|\wkey|[_.-]key(?:[_-]?(?:id|data))?|credentials?|auth|certificate-data)$/i.test(
+  /(?:pass(?:word|wd|phrase)?|pwd?|pin|secret|token|\wkey|[_.-]key(?:[_-]?(?:id|data))?|credentials?|auth|certificate-data)$/i.test(
     key,
   );
 
@@ -25,8 +26,12 @@ const PEM_BODY = /-----BEGIN ([A-Z ]+)-----(?:\s|\\[nr])*([^]*?)(?:\s|\\[nr])*--
 const PEM_START_IN_BASE64 = 'LS0tLS1CRUdJTi';
 const ASSIGNMENT = /^\s*(?:export\s+|- )?["']?([\w./:-]*\w)["']?(?:\s*=|:(?=\s))\s*(\S.*?),?\s*$/;
 const LOGIN_IN_URL = /:\/\/[^\s:/@]*:(\S{1,200})@/;
-/** A variable, a command's output or a template's field. */
-const REFERENCE = /\$[{(]|^\$[A-Z_]+$|\{\{/;
+/** A variable with its default, a command's output or a template's field. */
+const REFERENCE = /\$\{[A-Za-z_][\w.]*(?::?[-=]?([^{}]*))?\}|\$\([\w ./-]+\)|\$[A-Z][A-Z_]+\b|\{\{.*?\}\}/g;
+const NESTED_PASSWORD = /\b(?:password|pwd|token)=([^\s;&]+)/gi;
+const QUOTED_LINES = /^[ \t]*(?:export\s+)?(\w+)=(["'])((?:(?!\2)[^\\\n]|\\.)*\n(?:(?!\2)[^\\]|\\.)*)\2/gm;
+/** Such as `listen 80;`. Other files have the same line. */
+const DIRECTIVE = /^(?!.*(?:pass|secret|token|key|auth)).*[{};]\s*$/i;
 /** The formats that their issuers have made recognizable: AWS, GitHub, GitLab, Docker, npm, Slack, Google, Stripe and others. */
 const ISSUED_TOKEN =
   /\b(?:(?:AKIA|ASIA)[A-Z0-9]{16}|gh[oprsu]_\w{36,}|github_pat_\w{50,}|glpat-[\w-]{20,}|dckr_pat_[\w-]{20,}|npm_\w{36}|xox[abprs]-[\w-]{20,}|AIza[\w-]{35}|[rs]k_live_\w{20,}|sk-[\w-]{32,})/g;
@@ -37,13 +42,35 @@ const VALUE_LENGTH_MAX = 4000;
 const unquoted = (text: string): string =>
   /^(["'])(.*)\1(?:\s+#.*)?$/.exec(text)?.[2] ?? text.replace(/\s+#.*/, '');
 
+const isReference = (text: string): boolean => text.trim().replaceAll(REFERENCE, '') === '';
+
+/** The passwords in a URL or a connection string. */
+function passwordsIn(text: string): readonly FoundValue[] {
+  const values = [
+    LOGIN_IN_URL.exec(text)?.[1],
+    ...[...text.matchAll(NESTED_PASSWORD)].map(([, value]) => value),
+  ];
+  return values.flatMap((value) =>
+    value === undefined || isReference(value) ? [] : { key: 'password', value },
+  );
+}
+
 function lineValues(key: string, line: string): readonly FoundValue[] {
-  const [, password] = LOGIN_IN_URL.exec(line) ?? [];
   const pieces = line.trim().match(new RegExp(`.{1,${VALUE_LENGTH_MAX}}`, 'gs')) ?? [];
   const isBase64 = /^(?:auth|client-(?:key|certificate)-data)$/.test(key);
+  return [...pieces.map((value) => ({ key, value, isBase64 })), ...passwordsIn(line)];
+}
+
+/** A reference stays, so that it still works. In a password, the same signs are more likely a part of it. */
+function assignedValues(key: string, value: string): readonly FoundValue[] {
+  const references = [...value.matchAll(REFERENCE)];
+  if (references.length === 0 || (isSecretKey(key) && !isReference(value))) return lineValues(key, value);
+  const defaults = references.flatMap(([, fallback = '']) => lineValues(key, fallback));
+  const words = value.replaceAll(REFERENCE, ' ').match(/[^\s:/@?&=]+/g) ?? [];
   return [
-    ...pieces.map((value) => ({ key, value, isBase64 })),
-    ...(password === undefined ? [] : [{ key: 'password', value: password }]),
+    ...defaults,
+    ...passwordsIn(value),
+    ...words.filter(looksRandom).map((word) => ({ key, value: word })),
   ];
 }
 
@@ -68,15 +95,18 @@ export function valuesOfFile(key: string, text: string): readonly FoundValue[] {
   const json = jsonIn(text);
   if (json !== undefined) return leavesOf(key, json);
   const bodies = [...text.matchAll(PEM_BODY)].map(([, , body = '']) => body.replaceAll(/\\[nr]/g, '\n'));
-  const lines = text.replaceAll(PEM_BODY, '').split('\n');
+  const rest = text.replaceAll(PEM_BODY, '');
+  const lines = rest.replaceAll(QUOTED_LINES, '').split('\n');
   return [
     ...bodies.flatMap((body) => lineValues('pem-key', body)),
+    ...[...rest.matchAll(QUOTED_LINES)].flatMap(([, name = '', , value = '']) => lineValues(name, value)),
     ...lines.flatMap((line) => {
       const [, name, value = ''] = ASSIGNMENT.exec(line) ?? [];
       // Base64 ends in one or two equals signs.
-      if (name === undefined || value === '=')
-        return /[:=]\s*$/.test(line) && !/^[\w+/]{16,}=+\s*$/.test(line) ? [] : lineValues(key, line);
-      return REFERENCE.test(value) ? [] : lineValues(name, unquoted(value));
+      if (name !== undefined && value !== '=')
+        return (/^\s*(?:export\s+)?\w+='/.test(line) ? lineValues : assignedValues)(name, unquoted(value));
+      const isSyntax = DIRECTIVE.test(line) || /:\s*$|^\s*[\w.-]+=\s*$/.test(line);
+      return isSyntax && !looksRandom(line) ? [] : lineValues(key, line.replace(/^\s*- /, ''));
     }),
   ];
 }
@@ -84,7 +114,7 @@ export function valuesOfFile(key: string, text: string): readonly FoundValue[] {
 /** The values in one field of a Secret, which may hold a whole file. */
 export function valuesIn(key: string, text: string): readonly FoundValue[] {
   const isFile = text.trim().includes('\n') || jsonIn(text) !== undefined || text.includes('-----BEGIN ');
-  return isFile ? valuesOfFile(key, text) : lineValues(key, text);
+  return isFile ? valuesOfFile(key, text) : lineValues(key, text.replace(/^(["'])(.+)\1$/, '$2'));
 }
 
 export function valuesOfData(data: Readonly<Record<string, string>>): readonly FoundValue[] {
@@ -127,7 +157,9 @@ function pairValues(pair: string): readonly FoundValue[] {
 /** Passwords and tokens that a command takes as flags. */
 export function flagValues(line: string): readonly FoundValue[] {
   const logins = line.match(/\b(?:docker|podman|registry) login\b.*/g) ?? [];
+  const piped = line.match(/\b(?:echo|printf)\b[^|\n]*(?=\|.*--password-stdin)/g) ?? [];
   const passwords = [
+    ...piped.flatMap((command) => argumentsOf(String.raw`echo(?: -n)?|printf(?: \S*%s\S*)?`, ` ${command}`)),
     ...argumentsOf('--(?:docker-)?password|--token', line),
     ...logins.flatMap((login) => argumentsOf('-p', login)),
   ];
@@ -145,7 +177,7 @@ function textsOfField(map: YAMLMap, field: string): Readonly<Record<string, stri
   const pairs = (isMap(inner) ? inner.items : []).flatMap(({ key, value }) =>
     isScalar(key) && isScalar(value) ? [[String(key.value), String(value.value ?? '')] as const] : [],
   );
-  return Object.fromEntries(pairs.filter(([, text]) => !REFERENCE.test(text)));
+  return Object.fromEntries(pairs.filter(([, text]) => !isReference(text)));
 }
 
 function secretOf(map: YAMLMap, isGenerator: boolean): SecretValues | undefined {

@@ -12,14 +12,14 @@ const COMMENT_LINE = /^(\s*#(?!!)\s*)(\S.*)$/;
 const ASSIGNMENT_LINE = /^\s*(?:export\s+)?[A-Za-z_][\w.-]*\s*=[^=]/;
 /** It says what the text is, even that of a manifest which was never stored. */
 const TYPE_LINE =
-  /^\s*(?:-----(?:BEGIN|END) [A-Z ]+-----|kind: [A-Z][A-Za-z]+|apiVersion: (?:[a-z\d.-]+\/)?v\d\w*)\s*$/;
+  /^\s*(?:-----(?:BEGIN|END) [A-Z ]+-----["']?|kind: [A-Z][A-Za-z]+|apiVersion: (?:[a-z\d.-]+\/)?v\d\w*)\s*$/;
 
 export class Placeholders {
   /** The credentials that were found in a text so far, whether or not they were allowed. */
   readonly met = new Set<Credential>();
   readonly #credentials: readonly Credential[];
   readonly #allowed: ReadonlySet<string>;
-  readonly #vocabulary: Vocabulary;
+  readonly #publicWords: () => Vocabulary;
   readonly #numbers = new Map<string, number>();
   /** A run that was opened from an export has placeholders already. */
   readonly #taken: number;
@@ -27,12 +27,12 @@ export class Placeholders {
   constructor(
     credentials: readonly Credential[],
     isAllowed: (credential: Credential) => boolean,
-    vocabulary: Vocabulary,
+    publicWords: () => Vocabulary,
     texts: readonly string[],
   ) {
     this.#credentials = credentials;
     this.#allowed = new Set(credentials.filter(isAllowed).map(({ value }) => value));
-    this.#vocabulary = vocabulary;
+    this.#publicWords = publicWords;
     this.#taken = texts
       .flatMap((text) => [...text.matchAll(PLACEHOLDER)])
       .reduce((highest, [, number]) => Math.max(highest, Number(number)), 0);
@@ -63,7 +63,7 @@ export class Placeholders {
   }
 
   /**
-   * For a private file that a command parses. It keeps the syntax, the keys and the words that the cluster knows, and
+   * For a private file that a command parses. It keeps the syntax, the keys and the words that are public anyway, and
    * loses all other words. An env file's values are credentials already, or settings.
    */
   inParsedFile(text: string, keepsAssignments: boolean): string {
@@ -89,7 +89,7 @@ export class Placeholders {
   }
 
   #isHarmless(text: string): boolean {
-    return this.#vocabulary.isHarmless(text) || this.#allowed.has(text);
+    return this.#publicWords().isHarmless(text) || this.#allowed.has(text);
   }
 
   #replace(credential: Credential, found: string): string {

@@ -4,7 +4,7 @@ import type { UserText } from './action-texts.ts';
 
 export type PrivateReason = 'env' | 'key' | 'kubeconfig' | 'ignored';
 
-const ENV_FILE = /(?:^|\/)\.env(?:rc|[.-][^/]*)?$|\.env$/i;
+const ENV_FILE = /(?:^|\/)\.env(?:rc|[._-][^/]*)?$|\.env$/i;
 const KEY_FILE =
   /\.(?:key|pem|p12|pfx|jks|keystore|ppk|tfvars|tfstate)$|(?:^|\/)(?:id_(?:rsa|dsa|ecdsa|ed25519)|\.?credentials(?:\.json)?|\.(?:npmrc|netrc|pypirc|pgpass|git-credentials|htpasswd)|\.docker\/config\.json|\.(?:aws|azure|gnupg|ssh)\/.+)$/i;
 const KUBECONFIG_FILE = /(?:^|\/)(?:\.kube\/[^/]+|[^/]*kubeconfig(?:\.ya?ml)?)$/i;

@@ -8,7 +8,7 @@ export type Reach = 'anywhere' | 'word' | 'key';
 
 export const PASSWORD_KEY = '(?:[Pp]ass(?:word|wd|phrase)?|PASS(?:WORD|WD|PHRASE)?|pwd|PWD|pin|PIN)';
 
-const WORD_START = String.raw`(?<=^|[^\w./-]|\\[nrt]|\s-[a-z])`;
+const WORD_START = String.raw`(?<=^|[^\w.-]|\\[nrt]|\s-[a-z])`;
 const WORD_END = String.raw`(?![\w/-]|\.\w)`;
 const QUOTE = String.raw`\\*["']?`;
 
@@ -20,6 +20,7 @@ const eitherCase = (hex: string): string =>
 
 function signPattern(sign: string): string {
   if (/^\s/.test(sign)) return String.raw`(?:\s|\\+[nrt]|%20)+`;
+  if (sign.startsWith('\\')) return String.raw`(?:\\|%5[Cc])+`;
   const code = sign.charCodeAt(0).toString(16);
   const forms = [
     ...(sign === "'" ? [String.raw`'\\''`, `'"'"'`, "''"] : []),
@@ -39,7 +40,7 @@ export class ValuePattern {
   constructor(value: string, reach: Reach) {
     const pieces = value.match(/[A-Za-z0-9]+/g) ?? [];
     this.#anchor = pieces.reduce((longest, piece) => (piece.length > longest.length ? piece : longest), '');
-    this.#source = value.replaceAll(/\s+|[^A-Za-z0-9]/g, signPattern);
+    this.#source = value.replaceAll(/\s+|\\+|[^A-Za-z0-9]/g, signPattern);
     this.#reach = reach;
   }
 
@@ -63,6 +64,7 @@ export class ValuePattern {
     const assigned = String.raw`${key}${QUOTE}(?: *[:=] *| )${QUOTE}`;
     const variable = String.raw`${key}${QUOTE},?\s*${QUOTE}value${QUOTE}: *${QUOTE}`;
     const login = String.raw`(?<=://[^\s:/@]*:)${this.#source}(?=@)`;
-    return `(?<=${assigned}|${variable})${this.#source}${WORD_END}|${login}`;
+    const flag = String.raw`\s-p${QUOTE}|redis-cli\b.* -a ${QUOTE}`;
+    return `(?<=${assigned}|${variable}|${flag})${this.#source}${WORD_END}|${login}`;
   }
 }
