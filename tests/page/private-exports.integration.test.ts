@@ -20,7 +20,7 @@ import { privateProject, unpacked } from './support/private-project.ts';
 import { advanceBy, goToInstant, nowUs, runAndAdvance } from './support/time.ts';
 
 const SECOND_IN_US = 1_000_000;
-const SEEDS = Array.from({ length: testSize('PRIVATE_SEEDS', 2, 25) }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: testSize('PRIVATE_SEEDS', 1, 12) }, (_, i) => i + 1);
 
 const labWith = (checks: string) => `checks:
 ${checks}

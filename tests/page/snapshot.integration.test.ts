@@ -114,6 +114,8 @@ test('a snapshot reaches no journal, storage, link or request, wherever it is dr
   await pasteInto(page.locator('.cm-content'));
 
   expect(actionCount(page)).toBe(2);
+  // A link holds only the files that were read.
+  await runInTerminal(page, 'grep -rc . .');
   await page.finish(page.session.saveNow());
   const saved = [await indexedDbContents(page), await decodeMomentHash(new URL(await shareLink(page)).hash)];
   for (const place of saved) expect(JSON.stringify(place)).toContain('own-work');
